@@ -64,12 +64,11 @@ public static class ProductPage
 
     private static void Break(Simulation simulation)
     {
-        var random = simulation.Random("rule 1");
         During(2, 6, () => simulation.Faults.Slow("similar", 100));
         During(8, 11, () => simulation.Faults.Crash("reviews"));
         During(13, 16, () => simulation.Faults.Crash("delivery"));
         During(18, 23, () => simulation.Faults.Crash("price"));
-        During(25, 28, () => simulation.Network.Install(_ => random.Chance(0.1) ? Ruling.Drop("lost by chance") : null));
+        During(25, 28, () => simulation.Network.Install(new MessageFaults { Loss = 0.1 }));
 
         void During(int from, int to, Func<IDisposable> fault) => simulation.At(TimeSpan.FromMinutes(from), () =>
         {

@@ -1,10 +1,14 @@
+using System.Collections.Immutable;
+
 namespace Fundamentals.Checkers;
 
-/// <summary>How many requests were answered.</summary>
+/// <summary>How many requests were answered, of those that began in a span of time.</summary>
+/// <param name="From">Its beginning, since the start of the history.</param>
+/// <param name="To">Its end, which is not part of it.</param>
 /// <param name="Ok">How many were answered.</param>
 /// <param name="Failed">How many certainly had no effect: most commonly refused.</param>
 /// <param name="Unknown">How many had no answer in time, were refused when they might have had an effect already, or had none yet when the history ended.</param>
-public sealed record AnsweredRequests(int Ok, int Failed, int Unknown)
+public sealed record AnsweredRequests(TimeSpan From, TimeSpan To, int Ok, int Failed, int Unknown)
 {
     /// <summary>Gets how many began.</summary>
     public int All => Ok + Failed + Unknown;
@@ -36,8 +40,21 @@ public static class Availability
     public static AnsweredRequests Of(History history)
     {
         ArgumentNullException.ThrowIfNull(history);
-        return new AnsweredRequests(Count(Outcome.Ok), Count(Outcome.Failed), Count(Outcome.Unknown));
-
-        int Count(Outcome outcome) => history.Operations.Count(operation => operation.Outcome == outcome);
+        return Count(history.Operations, TimeSpan.Zero, history.End);
     }
+
+    /// <summary>Counts requests by when they began.</summary>
+    /// <param name="history">A history of any actions, with times.</param>
+    /// <param name="window">How long each span of time is; positive.</param>
+    /// <returns>One count for each span, from the start of the history to its end; the last may reach beyond it.</returns>
+    /// <exception cref="UnsuitableHistoryException">The history has no times.</exception>
+    public static ImmutableArray<AnsweredRequests> Over(History history, TimeSpan window) =>
+        [.. Windows.Of(history, window, operation => operation.InvokedAt, history?.Operations ?? []).Select(part => Count(part.Items, part.From, part.To))];
+
+    private static AnsweredRequests Count(IReadOnlyList<Operation> operations, TimeSpan from, TimeSpan to) => new(
+        from,
+        to,
+        operations.Count(operation => operation.Outcome == Outcome.Ok),
+        operations.Count(operation => operation.Outcome == Outcome.Failed),
+        operations.Count(operation => operation.Outcome == Outcome.Unknown));
 }

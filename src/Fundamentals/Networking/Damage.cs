@@ -1,6 +1,14 @@
 namespace Fundamentals.Networking;
 
-/// <summary>What arrives in place of a body that was damaged, unless it is text or bytes.</summary>
+/// <summary>A message body that says what it looks like when it was damaged on its way.</summary>
+public interface IDamageable
+{
+    /// <summary>Makes a damaged copy.</summary>
+    /// <param name="random">Decides where the damage is.</param>
+    object Damaged(RandomStream random);
+}
+
+/// <summary>What arrives in place of a body that was damaged and that cannot say what it looks like then.</summary>
 /// <param name="Original">What was sent.</param>
 public sealed record DamagedBody(object Original);
 
@@ -8,8 +16,9 @@ public sealed record DamagedBody(object Original);
 public static class Damage
 {
     /// <summary>
-    /// Makes a damaged copy of a body: a byte array has one bit flipped, a string one character replaced, and anything else
-    /// becomes a <see cref="DamagedBody"/>, which a receiver does not recognise as a message of its protocol.
+    /// Makes a damaged copy of a body: an <see cref="IDamageable"/> says so itself, a byte array has one bit flipped, a
+    /// string one character replaced, and anything else becomes a <see cref="DamagedBody"/>, which a receiver does not
+    /// recognise as a message of its protocol.
     /// </summary>
     /// <param name="body">What was sent; it is not changed.</param>
     /// <param name="random">Decides where the damage is.</param>
@@ -18,6 +27,7 @@ public static class Damage
         ArgumentNullException.ThrowIfNull(random);
         return body switch
         {
+            IDamageable damageable => damageable.Damaged(random),
             byte[] { Length: > 0 } bytes => FlipBit(bytes, random),
             string { Length: > 0 } text => ReplaceCharacter(text, random),
             _ => new DamagedBody(body),

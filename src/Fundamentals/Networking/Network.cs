@@ -17,6 +17,7 @@ public sealed class Network
     private readonly List<InstalledRule> _rules = [];
     private readonly Stack<Delivery> _unused = [];
     private long _requests;
+    private int _rulesSoFar;
 
     internal Network(Simulation simulation)
     {
@@ -32,6 +33,17 @@ public sealed class Network
 
     /// <summary>Gets or sets what every link is like that has no options of its own, for messages sent from now on. Default: <see cref="SimulationOptions.Link"/>.</summary>
     public LinkOptions Options { get; set => field = LinkOptions.Checked(value); }
+
+    /// <summary>
+    /// Gets or sets which nodes can send to each other directly. Whoever is not in it, such as clients, can send to
+    /// anybody. Default: null, everybody to everybody.
+    /// </summary>
+    /// <exception cref="InvalidOperationException">Messages have been sent already.</exception>
+    public Topology? Topology
+    {
+        get;
+        set => field = MessageCount == 0 ? value : throw new InvalidOperationException("The topology must be set before the first message is sent.");
+    }
 
     /// <summary>Gets the link from one node or client to another. <see cref="Networking.Link.Options"/> changes it.</summary>
     /// <param name="from">Who sends.</param>
@@ -51,19 +63,25 @@ public sealed class Network
         Link(other, one).Options = options;
     }
 
-    /// <summary>
-    /// Installs a rule, behind those that are installed already. Every message crosses them when it is sent, in this order; the
-    /// first that speaks wins, and if none does the link's own options decide.
-    /// </summary>
-    /// <param name="judge">Says what becomes of a message, or null to leave that to the next rule.</param>
+    /// <summary>Installs a rule behind those that are installed already.</summary>
+    /// <param name="rule">The rule.</param>
     /// <returns>Disposing of it takes the rule away; messages under way keep what it has decided.</returns>
+    public IDisposable Install(IDeliveryRule rule)
+    {
+        ArgumentNullException.ThrowIfNull(rule);
+        _simulation.Loop.RequireNotElsewhere("Install");
+        var installed = new InstalledRule(_rules, rule, _simulation.Random($"rule {++_rulesSoFar}"));
+        _rules.Add(installed);
+        return installed;
+    }
+
+    /// <summary>Installs a rule written as a function.</summary>
+    /// <param name="judge">Says what becomes of a message, or null to leave that to the next rule.</param>
+    /// <inheritdoc cref="Install(IDeliveryRule)"/>
     public IDisposable Install(Func<Message, Ruling?> judge)
     {
         ArgumentNullException.ThrowIfNull(judge);
-        _simulation.Loop.RequireNotElsewhere("Install");
-        var installed = new InstalledRule(_rules, judge);
-        _rules.Add(installed);
-        return installed;
+        return Install(new FunctionRule(judge));
     }
 
     internal Endpoint Add(string name, IReceiver receiver)
@@ -94,6 +112,7 @@ public sealed class Network
     internal (Message Message, long Sent) Send(Endpoint from, string to, object body, long request = 0)
     {
         var link = from.LinkTo(to);
+        Topology?.RequireLink(link.From, link.To);
         var message = new Message(++MessageCount, link.From, link.To, body, request);
         var sent = _simulation.Trace.Add(_simulation.Now, TraceKind.Send, link.From, message);
         var options = link.Options;

@@ -77,11 +77,3 @@ public sealed record Ruling
         return new Ruling(RulingKind.Drop) { Reason = reason };
     }
 }
-
-/// <summary>A rule in its place, until it is disposed of.</summary>
-internal sealed class InstalledRule(List<InstalledRule> rules, Func<Message, Ruling?> judge) : IDisposable
-{
-    public Ruling? Judge(Message message) => judge(message);
-
-    public void Dispose() => rules.Remove(this);
-}

@@ -222,14 +222,32 @@ public sealed class HistoryTextTests
     public void Parse_BadInput_NamesFileAndLine(string text, string message) =>
         Assert.Equal(message, Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(text, "f")).Message);
 
-    [Fact]
-    public void Write_AnyHistory_ReadsBackTheSame() => Gen.Int[0, 4].SelectMany(model => SmallHistory.Any(Subject.Of(new[] { "cas-register", "kv", "set", "queue", "fenced-lock" }[model]))).Sample(history =>
+    [Theory]
+    [InlineData(HistoryFormat.JsonLines)]
+    [InlineData(HistoryFormat.Edn)]
+    public void Write_AnyHistory_ReadsBackTheSame(HistoryFormat format) => Gen.Int[0, 4].SelectMany(model => SmallHistory.Any(Subject.Of(new[] { "cas-register", "kv", "set", "queue", "fenced-lock" }[model]))).Sample(history =>
     {
-        var text = HistoryText.Write(history);
+        var text = HistoryText.Write(history, format);
         var back = HistoryText.Parse(text);
-        Assert.Equal(text, HistoryText.Write(back));
+        Assert.Equal(text, HistoryText.Write(back, format));
         Assert.Equal(history.Operations.Select(Plain), back.Operations.Select(Plain));
     });
+
+    [Fact]
+    public void Write_JepsenLog_ReadsBackTheSame()
+    {
+        const string Text = "INFO  jepsen.util - 0\t:invoke\t:cas\t[1 2]\nINFO  jepsen.util - 1\t:invoke\t:write\t1\nINFO  jepsen.util - 0\t:fail\t:cas\t[1 2]\nINFO  jepsen.util - 1\t:ok\t:write\t1\n";
+
+        Assert.Equal(Text, HistoryText.Write(HistoryText.Parse(Text), HistoryFormat.JepsenLog));
+    }
+
+    [Fact]
+    public void Write_JepsenLogWithKeys_IsRefused()
+    {
+        var history = History.Of(Operation.Write("a", "x", 1, 0, 1));
+
+        Assert.StartsWith("Jepsen's log has no keys, and the write of a is on key x. Write EDN or JSON lines.", Assert.Throws<ArgumentException>(() => HistoryText.Write(history, HistoryFormat.JepsenLog)).Message, StringComparison.Ordinal);
+    }
 
     private static IReadOnlyList<string> Shown(string text) => [.. HistoryText.Parse(text).Operations.Select(operation => operation.ToString())];
 

@@ -1,3 +1,4 @@
+using Fundamentals.Networking;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Tests.Networking;
@@ -17,31 +18,31 @@ public sealed class FloodingTests
     [InlineData("total25", 576, 600, 1)]
     public void Flood_FromEveryNode_TakesExactlyTheseMessagesAndHops(string shape, int messages, int withEcho, int hops)
     {
-        int[] nodes = [.. Enumerable.Range(0, shape == "grid5" ? 5 : 25)];
-        var neighbours = nodes.SelectMany(_ => nodes, (one, other) => (one, other))
-            .Where(pair => AreLinked(shape, Math.Min(pair.one, pair.other), Math.Max(pair.one, pair.other)))
-            .ToLookup(pair => $"n{pair.one}", pair => $"n{pair.other}");
+        var topology = Make(shape);
 
-        Assert.Equal(hops * 100, neighbours.Max(start => Flood(neighbours, start.Key, echo: false, messages)));
-        Assert.Equal(hops * 100, neighbours.Max(start => Flood(neighbours, start.Key, echo: true, withEcho)));
+        Assert.Equal(hops * 100, topology.Nodes.Max(start => Flood(topology, start, echo: false, messages)));
+        Assert.Equal(hops * 100, topology.Nodes.Max(start => Flood(topology, start, echo: true, withEcho)));
     }
 
-    private static bool AreLinked(string shape, int one, int other) => one != other && shape switch
+    private static Topology Make(string shape) => shape switch
     {
-        "grid5" => other == one + 3 || (other == one + 1 && other % 3 != 0),
-        "grid25" => other == one + 5 || (other == one + 1 && other % 5 != 0),
-        "line25" => other == one + 1,
-        "tree25" => (other - 1) / 4 == one,
-        _ => true,
+        "grid5" => Topology.Grid(Names(5)),
+        "grid25" => Topology.Grid(Names(25)),
+        "line25" => Topology.Line(Names(25)),
+        "tree25" => Topology.Tree(Names(25), children: 4),
+        _ => Topology.Full(Names(25)),
     };
 
+    private static string[] Names(int count) => [.. Enumerable.Range(0, count).Select(i => $"n{i}")];
+
     /// <summary>Floods once, at 100 ms a hop, and answers how many milliseconds it took until everybody had heard.</summary>
-    private static double Flood(ILookup<string, string> neighbours, string start, bool echo, int expectedMessages)
+    private static double Flood(Topology topology, string start, bool echo, int expectedMessages)
     {
         var simulation = new Simulation(1, new SimulationOptions { Link = new() { Latency = 100.Milliseconds } });
-        var machines = neighbours.Select(node => new Flooding([.. node], echo, node.Key == start)).ToList();
-        foreach (var (node, machine) in neighbours.Zip(machines))
-            simulation.AddNode(node.Key, machine);
+        var machines = topology.Nodes.Select(name => new Flooding(topology.Neighbours(name), echo, name == start)).ToList();
+        foreach (var (name, machine) in topology.Nodes.Zip(machines))
+            simulation.AddNode(name, machine);
+        simulation.Network.Topology = topology;
 
         simulation.RunUntilIdle();
 

@@ -72,6 +72,7 @@ public sealed class LinkTests
             client.Send("a", sent);
             client.Send("a", "text");
             client.Send("a", 42);
+            client.Send("a", new Price(3));
             return Task.CompletedTask;
         });
 
@@ -82,7 +83,8 @@ public sealed class LinkTests
         Assert.Equal(1, sent.Zip(bytes, (one, other) => System.Numerics.BitOperations.PopCount((uint)(one ^ other))).Sum());
         Assert.Equal(3, "text".Zip((string)arrived[1], (one, other) => one == other ? 1 : 0).Sum());
         Assert.Equal(new DamagedBody(42), arrived[2]);
-        Assert.Equal(3, simulation.Trace.Events.Count(happened => happened.Kind == TraceKind.Corrupt));
+        Assert.Equal(new Price(-3), arrived[3]);
+        Assert.Equal(4, simulation.Trace.Events.Count(happened => happened.Kind == TraceKind.Corrupt));
     }
 
     [Fact]
@@ -228,4 +230,9 @@ public sealed class LinkTests
     }
 
     private sealed record Sized(int Bytes) : ISized;
+
+    private sealed record Price(int Amount) : IDamageable
+    {
+        public object Damaged(RandomStream random) => new Price(-Amount);
+    }
 }

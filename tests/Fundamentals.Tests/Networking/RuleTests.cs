@@ -127,4 +127,48 @@ public sealed class RuleTests
 
         Assert.Equal(["four"], _bob.Heard);
     }
+
+    [Fact]
+    public void MessageFaults_OnOneDirection_LeaveOthersAlone()
+    {
+        var carl = new Listener();
+        _world.AddNode("carl", carl);
+        _world.AddClient("eve", eve =>
+        {
+            eve.Send("bob", "from eve");
+            _world.Clients[0].Send("carl", "from ann");
+            return Task.CompletedTask;
+        });
+        _world.Network.Install(new MessageFaults { From = "ann", To = "bob", Loss = 1 });
+
+        _world.RunUntilIdle();
+
+        Assert.Equal(["from eve"], _bob.Heard);
+        Assert.Equal(["from ann"], carl.Heard);
+    }
+
+    [Fact]
+    public void MessageFaults_ChancesAndCondition_HappenAboutAsOften()
+    {
+        var simulation = new Simulation(seed: 2);
+        simulation.AddNode("bob", new Listener());
+        simulation.AddClient("ann", ann =>
+        {
+            for (var i = 0; i < 4000; i++)
+                ann.Send("bob", i);
+            return Task.CompletedTask;
+        });
+        simulation.Network.Install(new MessageFaults { Where = message => message.Body is >= 2000, Loss = 0.5, Duplication = 0.5 });
+
+        simulation.RunUntilIdle();
+
+        // Of 2,000 messages half are lost, and half of the others arrive twice.
+        var (lost, duplicated) = (simulation.Trace.Only(TraceKind.Drop).Events, simulation.Trace.Only(TraceKind.Duplicate).Events);
+        Assert.InRange(lost.Count, 930, 1070);
+        Assert.InRange(duplicated.Count, 430, 570);
+        Assert.All(lost.Concat(duplicated), happened => Assert.True(happened.Message!.Body is >= 2000));
+    }
+
+    [Fact]
+    public void MessageFaults_OutOfRange_AreRefused() => Assert.Throws<ArgumentOutOfRangeException>(() => new MessageFaults { Delay = 2 });
 }

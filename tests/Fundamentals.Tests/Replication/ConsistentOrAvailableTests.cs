@@ -1,5 +1,4 @@
 using Fundamentals.Checkers;
-using Fundamentals.Histories;
 using Fundamentals.Replication;
 using Fundamentals.Simulator;
 
@@ -14,10 +13,10 @@ public sealed class ConsistentOrAvailableTests
         var history = Run(others => new MajorityReplica(others)).History;
 
         Assert.True(Linearizability.Check(history, new RegisterModel()).IsSatisfied);
-        Assert.All(Staleness.Of(history), read => Assert.Equal(0, read.Versions));
-        var answered = Enumerable.Range(0, 10).Select(second => Availability.Of(history.Where(operation => SecondOf(operation) == second))).ToList();
-        Assert.All(answered[3..6], second => Assert.NotEqual(0, second.NotOk));
-        Assert.All(answered[..2].Concat(answered[6..]), second => Assert.Equal(1, second.Share));
+        Assert.All(Staleness.Over(history, 1.Seconds), window => Assert.Equal(0, window.Stale));
+        var windows = Availability.Over(history, 1.Seconds);
+        Assert.All(windows[3..6], window => Assert.NotEqual(0, window.NotOk));
+        Assert.All(windows[..2].Concat(windows[6..]), window => Assert.Equal(1, window.Share));
     }
 
     [Fact]
@@ -27,15 +26,11 @@ public sealed class ConsistentOrAvailableTests
 
         Assert.Equal(1, Availability.Of(store.History).Share);
         Assert.True(Linearizability.Check(store.History, new RegisterModel()).IsViolated);
-        var reads = Staleness.Of(store.History).ToLookup(read => SecondOf(read.Read));
-        var stale = Enumerable.Range(0, 10).Select(second => reads[second].Average(read => read.Versions > 0 ? 1.0 : 0)).ToList();
-        Assert.True(stale[3..6].Min() > stale[..3].Concat(stale[6..]).Max());
-        var oldest = Enumerable.Range(0, 10).Select(second => reads[second].Max(read => read.Time)).ToList();
-        Assert.True(oldest[3..6].Max() > oldest[..3].Concat(oldest[6..]).Max());
+        var windows = Staleness.Over(store.History, 1.Seconds);
+        Assert.True(windows[3..6].Min(window => window.Share) > windows[..3].Concat(windows[6..]).Max(window => window.Share));
+        Assert.True(windows[3..6].Max(window => window.Worst) > windows[..3].Concat(windows[6..]).Max(window => window.Worst));
         Assert.Empty(store.Disagreements);
     }
-
-    private static int SecondOf(Operation operation) => (int)operation.InvokedAt.TotalSeconds;
 
     /// <summary>Ten seconds, of which the fourth to the sixth under a partition; what was asked just before may meet it on its way.</summary>
     private static ReplicatedStore Run(Func<Peers, IReplica> design)

@@ -58,6 +58,7 @@ public sealed class CallTests
         var again = simulation.Trace.Only(TraceKind.Send).Events[^1];
         Assert.Equal([TraceKind.Send, TraceKind.Timeout, TraceKind.Send], simulation.Trace.CausesOf(again).Events.Select(happened => happened.Kind));
         Assert.Contains("15 ms  ann     waits no longer for server to answer: hello", simulation.Trace.ToText());
+        Assert.Contains("15 ms: timeout of the call to server: hello\nann {\"ann\":2}", simulation.Trace.ToShiViz());
     }
 
     [Fact]

@@ -38,8 +38,7 @@ internal static class ChattyWorld
             simulation.AddNode(name, () => new Gossip());
         foreach (var name in new[] { "ann", "bob" })
             simulation.AddClient(name, Ask);
-        var (random, extra) = (simulation.Random("rule 1"), Latency.Uniform(TimeSpan.Zero, 100.Milliseconds));
-        simulation.Network.Install(_ => random.Chance(0.01) ? Ruling.Duplicate(extra.Draw(random)) : random.Chance(0.05) ? Ruling.Delay(extra.Draw(random)) : null);
+        simulation.Network.Install(new MessageFaults { Delay = 0.05, Duplication = 0.01 });
         Nemesis.Draw(seed, Names, new NemesisOptions
         {
             Duration = 450.Milliseconds,

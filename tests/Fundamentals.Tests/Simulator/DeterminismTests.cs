@@ -13,7 +13,7 @@ public sealed class DeterminismTests
         for (var seed = 1UL; seed <= (ulong)Sweep.Of(1000); seed++)
         {
             var (first, second) = (ChattyWorld.Run(seed).Trace, ChattyWorld.Run(seed).Trace);
-            Assert.Equal(Lines(seed, first), Lines(seed, second));
+            Assert.True(TraceComparison.FirstDifference(first, second) is null, $"Seed {seed}, {TraceComparison.FirstDifference(first, second)}");
             kinds.UnionWith(first.Events.Select(happened => happened.Detail).OfType<FaultChange>().Select(change => change.Fault.Kind));
             events += first.Events.Count;
         }
@@ -46,6 +46,31 @@ public sealed class DeterminismTests
     [Fact]
     public void Fingerprint_DifferentSeeds_Differ() => Assert.Equal(100, ChattyWorld.Fingerprints(100).Distinct().Count());
 
-    /// <summary>The events with nothing left out, below the seed that an error has to name.</summary>
-    private static IEnumerable<string> Lines(ulong seed, Trace trace) => trace.Events.Select(happened => TraceText.Line(happened)).Prepend($"seed {seed}");
+    [Fact]
+    public void FirstDifference_OneNoteDiffers_IsFound()
+    {
+        var difference = TraceComparison.FirstDifference(Noting("one", "two", "three"), Noting("one", "TWO", "three"));
+
+        Assert.NotNull(difference);
+        Assert.Equal((1, "two", "TWO"), (difference.Index, difference.First!.Value.Detail, difference.Second!.Value.Detail));
+        Assert.Null(TraceComparison.FirstDifference(Noting("one", "two"), Noting("one", "two")));
+    }
+
+    [Fact]
+    public void FirstDifference_OneIsLonger_IsItsFirstEventMore()
+    {
+        var difference = TraceComparison.FirstDifference(Noting("one"), Noting("one", "two"));
+
+        Assert.Equal(1, difference!.Index);
+        Assert.Null(difference.First);
+        Assert.Contains("(the trace has ended)", difference.ToString());
+    }
+
+    private static Trace Noting(params string[] notes)
+    {
+        var simulation = new Simulation(1);
+        simulation.AddNode("a", new Listener(node => Array.ForEach(notes, node.Note)));
+        simulation.RunUntilIdle();
+        return simulation.Trace;
+    }
 }

@@ -53,6 +53,16 @@ public sealed class CountsTests
     }
 
     [Fact]
+    public void Calls_TheStory_AreAnsweredAfterARoundTrip()
+    {
+        var calls = Calls.Of(Story.Run().Trace);
+
+        Assert.Equal(["Write { Key = x, Value = 1 }: ok", "Write { Key = x, Value = 2 }: ok", "Read { Key = x }: 1"], calls.Select(call => $"{call.Request.Body}: {call.Answer!.Body}"));
+        Assert.All(calls.Durations(), duration => Assert.Equal(TimeSpan.FromMilliseconds(2), duration));
+        Assert.Equal(3, calls.Durations().Count);
+    }
+
+    [Fact]
     public void NameOf_Bodies_IsAsInCode() => Assert.Equal(
         ["string", "int", "Byte[]", "List<string>", "Write", "ValueTuple<int, bool>", "DayOfWeek"],
         new object[] { "a", 1, new byte[1], new List<string>(), new Write("a", 1), (1, true), DayOfWeek.Friday }.Select(BodyType.NameOf));

@@ -1,3 +1,6 @@
+using System.Globalization;
+using System.Numerics;
+
 namespace Fundamentals.Histories;
 
 /// <summary>
@@ -12,6 +15,21 @@ internal static class EdnHistory
         IEnumerable<object?> items = elements is [ValueList whole] ? whole : elements;
         return [.. items.Select(item => item as ValueMap ?? throw NoEvent(item, source)).Select(map => Read(map, source)).OfType<HistoryEvent>()];
     }
+
+    public static string Write(HistoryEvent item) => $"{{{string.Join(", ", EventFields.Of(item).Select(Field))}}}";
+
+    /// <summary>Writes a value.</summary>
+    public static string Write(object? value) => value switch
+    {
+        null => "nil",
+        string text => $"\"{text.Replace("\\", "\\\\").Replace("\"", "\\\"").Replace("\n", "\\n").Replace("\r", "\\r").Replace("\t", "\\t")}\"",
+        bool flag => flag ? "true" : "false",
+        long or BigInteger => string.Create(CultureInfo.InvariantCulture, $"{value}"),
+        double number when double.IsFinite(number) => number.ToString("R", CultureInfo.InvariantCulture),
+        ValueList list => $"[{string.Join(' ', list.Select(Write))}]",
+        ValueMap map => $"{{{string.Join(", ", map.Pairs.Select(pair => $"{Write(pair.Name)} {Write(pair.Value)}"))}}}",
+        _ => throw new ArgumentException($"The value {ValueList.Show(value)} of type {value.GetType().Name} cannot be written; record null, text, numbers, true, false, or lists and dictionaries of those.", nameof(value)),
+    };
 
     private static HistoryEvent? Read(ValueMap map, string source)
     {
@@ -34,4 +52,8 @@ internal static class EdnHistory
 
     private static HistoryFormatException NoEvent(object? item, string source) =>
         new(source, 0, $"has {ValueList.Show(item)} among its events; each is a map such as {{:process 0, :type :invoke, :f :read, :value nil}}.");
+
+    private static string Field((string Name, object? Value) field) => field.Name is "type" or "f"
+        ? $":{field.Name} :{field.Value}"
+        : $":{field.Name} {Write(field.Value)}";
 }

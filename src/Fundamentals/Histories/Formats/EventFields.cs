@@ -3,6 +3,8 @@ namespace Fundamentals.Histories;
 /// <summary>Makes an event of the named fields that JSON and EDN share.</summary>
 internal static class EventFields
 {
+    private const double NanosecondsPerTick = 100;
+
     /// <exception cref="FormatException">A field is missing, or has a value that it cannot have.</exception>
     public static HistoryEvent Read(IReadOnlyDictionary<string, object?> fields, int line)
     {
@@ -17,8 +19,8 @@ internal static class EventFields
         var at = fields.GetValueOrDefault("time") switch
         {
             null or -1L => (TimeSpan?)null, // Jepsen's word for an event that has no time
-            long nanoseconds and >= 0 => TimeSpan.FromTicks(nanoseconds / TimeSpan.NanosecondsPerTick),
-            double nanoseconds and >= 0 and < long.MaxValue => TimeSpan.FromTicks((long)(nanoseconds / TimeSpan.NanosecondsPerTick)),
+            long nanoseconds and >= 0 => TimeSpan.FromTicks(nanoseconds / (long)NanosecondsPerTick),
+            double nanoseconds and >= 0 and < long.MaxValue => TimeSpan.FromTicks((long)(nanoseconds / NanosecondsPerTick)),
             var other => throw new FormatException($"the time is {ValueList.Show(other)}; expected nanoseconds since the start, from 0."),
         };
         var key = fields.GetValueOrDefault("key") is { } value ? Bare(value) : null;
@@ -26,6 +28,19 @@ internal static class EventFields
         {
             HasReason = fields.GetValueOrDefault("error") is not null,
         };
+    }
+
+    /// <summary>The fields of an event in the order in which they are written; without those that say nothing.</summary>
+    public static IEnumerable<(string Name, object? Value)> Of(HistoryEvent item)
+    {
+        yield return ("process", long.TryParse(item.Process, out var number) && number.ToString() == item.Process ? number : item.Process);
+        yield return ("type", item.Type.ToString().ToLowerInvariant());
+        yield return ("f", item.Action);
+        if (item.Key is not null)
+            yield return ("key", item.Key);
+        yield return ("value", item.Value);
+        if (item.At is { } at)
+            yield return ("time", at.Ticks * (long)NanosecondsPerTick);
     }
 
     /// <summary>Writes a value that names something, such as a process or a key: text without quotes.</summary>

@@ -1,3 +1,5 @@
+using System.Text;
+
 namespace Fundamentals.Histories;
 
 /// <summary>Reads and writes histories as text.</summary>
@@ -25,17 +27,24 @@ public static class HistoryText
         return isJson ? history : RepeatedInputs.Forget(history);
     }
 
-    /// <summary>Writes a history as JSON lines, an event each: <c>{"process":"a","type":"invoke","f":"write","key":"x","value":1,"time":0}</c>.</summary>
+    /// <summary>Writes a history.</summary>
     /// <param name="history">The history.</param>
-    /// <exception cref="ArgumentException">It has a value other than null, text, numbers, true, false, lists and dictionaries.</exception>
-    public static string Write(History history)
+    /// <param name="format">How.</param>
+    /// <exception cref="ArgumentException">The format cannot say it: a key in a Jepsen log, or a value other than null, text, numbers, true, false, lists and dictionaries.</exception>
+    public static string Write(History history, HistoryFormat format = HistoryFormat.JsonLines)
     {
         ArgumentNullException.ThrowIfNull(history);
-        return string.Concat(history.Operations
-            .SelectMany(operation => new[] { (At: operation.Invoke, Event: Begin(operation, history.HasTimes)), (At: operation.Ended, Event: End(operation, history.HasTimes)) })
-            .Where(moment => moment.At != Operation.Never)
-            .OrderBy(moment => moment.At)
-            .Select(moment => JsonHistory.Write(moment.Event) + '\n'));
+        Func<HistoryEvent, object?, string> line = format switch
+        {
+            HistoryFormat.JsonLines => (item, _) => JsonHistory.Write(item),
+            HistoryFormat.Edn => (item, _) => EdnHistory.Write(item),
+            HistoryFormat.JepsenLog => (item, input) => JepsenTable.Write(FailedCas.OfAnswer(item, input)),
+            _ => throw new ArgumentOutOfRangeException(nameof(format), format, "There is no such format."),
+        };
+        var text = new StringBuilder();
+        foreach (var (item, input) in EventListing.Of(history))
+            text.Append(line(item, input)).Append('\n');
+        return text.ToString();
     }
 
     private static List<HistoryEvent> ReadJepsen(string text, string source)
@@ -53,6 +62,32 @@ public static class HistoryText
             ? "is a line of jepsen.log, which need not be in the order in which things happened. Take the history.edn beside it."
             : $"is no event of a history. {Expected}");
     }
+}
+
+/// <summary>How a history is written, one event a line.</summary>
+public enum HistoryFormat
+{
+    /// <summary>JSON lines: <c>{"process":"a","type":"invoke","f":"write","key":"x","value":1,"time":0}</c>.</summary>
+    JsonLines,
+
+    /// <summary>Jepsen's maps: <c>{:process 0, :type :invoke, :f :write, :key "x", :value 1}</c>.</summary>
+    Edn,
+
+    /// <summary>
+    /// The log of early versions of Jepsen: <c>INFO  jepsen.util - 0 :invoke :write 1</c>. It has neither keys nor times, and
+    /// a failed <c>cas</c> is the answer false.
+    /// </summary>
+    JepsenLog,
+}
+
+/// <summary>Takes operations apart into their beginnings and ends, in the order of the history, each with its operation's input.</summary>
+internal static class EventListing
+{
+    public static IEnumerable<(HistoryEvent Event, object? Input)> Of(History history) => history.Operations
+        .SelectMany(operation => new[] { (At: operation.Invoke, operation, Ends: false), (At: operation.Ended, operation, Ends: true) })
+        .Where(moment => moment.At != Operation.Never)
+        .OrderBy(moment => moment.At)
+        .Select(moment => (moment.Ends ? End(moment.operation, history.HasTimes) : Begin(moment.operation, history.HasTimes), moment.operation.Input));
 
     private static HistoryEvent Begin(Operation operation, bool hasTimes) =>
         new(operation.Process, HistoryEventType.Invoke, operation.Action, operation.Key, operation.Input, hasTimes ? operation.InvokedAt : null);

@@ -37,8 +37,13 @@ internal static class IndependentKeys
 /// </summary>
 internal static class FailedCas
 {
+    private const string Action = "cas";
+
     public static HistoryEvent AsAnswer(HistoryEvent item) =>
-        item is { Type: HistoryEventType.Fail, Action: "cas", HasReason: false } ? item with { Type = HistoryEventType.Ok, Value = false } : item;
+        item is { Type: HistoryEventType.Fail, Action: Action, HasReason: false } ? item with { Type = HistoryEventType.Ok, Value = false } : item;
+
+    public static HistoryEvent OfAnswer(HistoryEvent item, object? input) =>
+        item is { Type: HistoryEventType.Ok, Action: Action, Value: false } ? item with { Type = HistoryEventType.Fail, Value = input } : item;
 }
 
 /// <summary>

@@ -17,6 +17,14 @@ internal static partial class JepsenTable
 
     public static List<HistoryEvent> Read(string text, string source) => Read(text, source, line => line.Length > 0);
 
+    /// <summary>Writes an event as the log has it.</summary>
+    public static string Write(HistoryEvent item)
+    {
+        if (item.Key is not null)
+            throw new ArgumentException($"Jepsen's log has no keys, and the {item.Action} of {item.Process} is on key {item.Key}. Write EDN or JSON lines.", nameof(item));
+        return $"INFO  jepsen.util - {item.Process}\t:{item.Type.ToString().ToLowerInvariant()}\t:{item.Action}\t{EdnHistory.Write(item.Value)}";
+    }
+
     private static List<HistoryEvent> Read(string text, string source, Func<string, bool> isEvent) =>
     [
         .. text.Split('\n')

@@ -50,18 +50,9 @@ internal static class JsonHistory
 
     public static string Write(HistoryEvent item)
     {
-        var hasNumber = long.TryParse(item.Process, out var number) && number.ToString() == item.Process;
-        var json = new JsonObject
-        {
-            ["process"] = hasNumber ? number : item.Process,
-            ["type"] = item.Type.ToString().ToLowerInvariant(),
-            ["f"] = item.Action,
-        };
-        if (item.Key is not null)
-            json["key"] = item.Key;
-        json["value"] = Write(item.Value);
-        if (item.At is { } at)
-            json["time"] = at.Ticks * TimeSpan.NanosecondsPerTick;
+        var json = new JsonObject();
+        foreach (var (name, value) in EventFields.Of(item))
+            json[name] = Write(value);
         return json.ToJsonString(Plain);
     }
 

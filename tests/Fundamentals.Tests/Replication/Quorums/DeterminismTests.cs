@@ -13,7 +13,7 @@ public sealed class DeterminismTests
     {
         var options = new QuorumOptions { Conflicts = rule, Sloppy = true, ReadRepair = ReadRepair.Asynchronous, AntiEntropyEvery = 200.Milliseconds };
 
-        Assert.Equal(Run(options).Fingerprint(), Run(options).Fingerprint());
+        Assert.Null(TraceComparison.FirstDifference(Run(options), Run(options)));
     }
 
     private static Trace Run(QuorumOptions options)
