@@ -8,9 +8,11 @@ namespace Fundamentals.Partitioning;
 /// </summary>
 /// <remarks>
 /// <para>It promises to find a key on the server where a client puts it, and asks for the client, since they do not agree on
-/// a server's name: see <see cref="KetamaClient"/>. Without weights only what must move does.</para>
+/// a server's name: see <see cref="KetamaClient"/>. In spymemcached's ring without weights only what must move does.</para>
 /// <para>It does not promise that with weights: a server's points are floor(40 n * its share of all weights) digests, so a
-/// server more or less may change by one digest what each of the others has.</para>
+/// server more or less may change by one digest what each of the others has. libmemcached reckons so for equal weights,
+/// too, and in single precision: each of 25, 47, 50, 55, 61, 71, 94 or 100 servers has 156 points, and at those sizes some keys
+/// move that need not.</para>
 /// <para>Jones, libketama (Last.fm, 2007); libmemcached, hosts.cc; twemproxy, nc_ketama.c and nc_conf.c; spymemcached,
 /// classes KetamaNodeLocator and KetamaNodeKeyFormatter. MD5 is used here to spread keys, which it does well, not to keep
 /// secrets, which it no longer can.</para>
@@ -44,7 +46,7 @@ public sealed class KetamaRing : Partitioner
     /// <summary>Gets all points in clockwise order; their positions are from 0 to 2^32 - 1.</summary>
     public IReadOnlyList<RingPoint> Points { get; }
 
-    /// <summary>Makes the ring of a client whose servers all weigh the same: 160 points for each.</summary>
+    /// <summary>Makes the ring of a client whose servers all weigh the same: 160 points for each, or 156 where libmemcached rounds down.</summary>
     /// <param name="client">Whose ring it is to be. Clients that share a cache must have the same.</param>
     /// <param name="servers">Distinct servers as <c>host:port</c>; without a port it is 11211. None at all make an empty ring.</param>
     /// <exception cref="ArgumentException">A server is missing or there twice.</exception>
@@ -107,7 +109,7 @@ public sealed class KetamaRing : Partitioner
     private IEnumerable<RingPoint> PointsOf(NodeRoster.Member member, double total)
     {
         var name = NameOf(Client, member.Node);
-        var digests = _isWeighted ? DigestsOf(member.Weight, total) : DigestsPerServer;
+        var digests = _isWeighted || Client == KetamaClient.Libmemcached ? DigestsOf(member.Weight, total) : DigestsPerServer;
         for (var number = 0; number < digests; number++)
         {
             var digest = Md5.Of(Encoding.UTF8.GetBytes($"{name}-{number}"));

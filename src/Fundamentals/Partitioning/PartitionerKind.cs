@@ -31,7 +31,7 @@ public sealed record PartitionerKind(string Name, Func<IReadOnlyList<string>, ob
         new("ring, 100 points a node", nodes => ConsistentHashRing.Of(nodes)),
         new("the same ring, indexed", nodes => IndexedRing.Of(ConsistentHashRing.Of(nodes))),
         new("multi-probe, 21 probes", nodes => MultiProbePartitioner.Of(nodes)),
-        new("ketama (MD5)", nodes => KetamaRing.Of(KetamaClient.Libmemcached, nodes)),
+        new("ketama (MD5)", nodes => KetamaRing.Of(KetamaClient.Spymemcached, nodes)),
         new("Cassandra, 16 tokens a node", nodes => TokenRing.Of([.. nodes])),
         new("ranges, 10 a node", nodes => RangePartitioner.Of(nodes).Split(Keys.Numbered("user-", nodes.Count * 100), max: 10)),
         new("bounded loads, 1.25", nodes => new BoundedLoads(ConsistentHashRing.Of(nodes))),

@@ -104,6 +104,17 @@ public sealed class KetamaRingTests
             MovementLaws.RemovingMovesExactlyTheKeysOfTheNode(after, after.Remove(server), server, keys);
     });
 
+    /// <summary>The tests of the labs compare with the library itself.</summary>
+    [Fact]
+    public void Points_EqualWeights_AreFewerWhereLibmemcachedRoundsDown()
+    {
+        static IEnumerable<int> SizesWithFewer(KetamaClient client) =>
+            Enumerable.Range(1, 100).Where(size => KetamaRing.Of(client, Keys.Numbered("server-", size)).Points.Count < 160 * size);
+
+        Assert.Equal([25, 47, 50, 55, 61, 71, 94, 100], SizesWithFewer(KetamaClient.Libmemcached));
+        Assert.Empty(SizesWithFewer(KetamaClient.Spymemcached));
+    }
+
     /// <summary>Removing a server changes everybody's share, and by rounding also how many points the others have.</summary>
     [Fact]
     public void Remove_WithWeights_ChangesPointsOfTheOthers()
