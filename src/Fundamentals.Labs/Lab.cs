@@ -69,12 +69,18 @@ public sealed class Lab : IAsyncDisposable
         var folder = FolderOf(name);
         var server = new LabServer(name, file, [.. arguments(folder)], folder, port);
         _servers.Add(server);
+        Network.AddServer(name);
         await server.StartAsync();
         return server;
     }
 
-    /// <summary>Lets something that runs in this process end with the lab.</summary>
-    internal void Add(IAsyncDisposable node) => _nodes.Add(node);
+    /// <summary>Lets something that runs in this process end with the lab, before its servers do.</summary>
+    /// <param name="node">A web application, for instance, or a client.</param>
+    public void Add(IAsyncDisposable node)
+    {
+        ArgumentNullException.ThrowIfNull(node);
+        _nodes.Add(node);
+    }
 
     /// <summary>Gives the folder for a server's files, made if need be.</summary>
     internal string FolderOf(string name) => (_folder ??= new LabFolder()).For(name);

@@ -1,3 +1,4 @@
+using Fundamentals.Checkers;
 using Fundamentals.Faults;
 using Fundamentals.Histories;
 
@@ -20,6 +21,17 @@ public sealed record LabRecording(History History, FaultSchedule Faults)
     public IEnumerable<Operation> WhileCut => History.Operations.Where(operation =>
         Faults.Faults.Any(fault => operation.InvokedAt >= fault.At && operation.InvokedAt < (fault.At + fault.For ?? TimeSpan.MaxValue)));
 
+    /// <summary>Asks the checker whether what users saw keeps a promise.</summary>
+    /// <param name="model">The promise, as <see cref="ConsistencyModel.Named"/> knows it, such as <c>linearizable</c>.</param>
+    /// <returns>A word for a table: <c>yes</c>, <c>no</c>, or <c>undecided</c> where the history does not tell.</returns>
+    /// <exception cref="ArgumentException">There is no such model.</exception>
+    public string Keeps(string model) => ConsistencyModel.Named(model).Check(History) switch
+    {
+        Satisfied => "yes",
+        Violated => "no",
+        _ => "undecided",
+    };
+
     /// <summary>Gets how long a user waits for an answer, in the middle: half of the answers take longer.</summary>
     /// <param name="user">The user's name.</param>
     /// <param name="action"><c>read</c> or <c>write</c>.</param>
@@ -34,9 +46,10 @@ public sealed record LabRecording(History History, FaultSchedule Faults)
 
     /// <summary>Lets users read and write for a while, each one thing at a time with 20 ms between.</summary>
     /// <param name="lab">The lab whose faults are noted.</param>
-    /// <param name="time">How long; what has begun by then is waited for.</param>
+    /// <param name="time">How long; each user has one turn at least, and what has begun by then is waited for.</param>
     /// <param name="users">The users.</param>
     /// <param name="meanwhile">What happens to the system while they work.</param>
+    /// <exception cref="LabException">No request was answered. Such a history keeps every promise, and tests nothing.</exception>
     public static async Task<LabRecording> MakeAsync(Lab lab, TimeSpan time, IEnumerable<LabUser> users, Func<Task>? meanwhile = null)
     {
         ArgumentNullException.ThrowIfNull(lab);
@@ -44,12 +57,16 @@ public sealed record LabRecording(History History, FaultSchedule Faults)
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(time, TimeSpan.Zero);
         var (clock, written) = (TimeProvider.System, 0);
         var (recorder, start) = (new HistoryRecorder(clock), clock.GetTimestamp());
+        Exception? firstError = null;
         await Task.WhenAll([.. users.Select(UseAsync), meanwhile?.Invoke() ?? Task.CompletedTask]);
-        return new LabRecording(recorder.History, lab.Network.ScheduleSince(start));
+        var history = recorder.History;
+        if (!history.Operations.Any(asked => asked.HasAnswer))
+            throw new LabException($"No request was answered, so there is nothing to judge. The first error: {firstError?.Message ?? "none, since nobody asked."}");
+        return new LabRecording(history, lab.Network.ScheduleSince(start));
 
         async Task UseAsync(LabUser user)
         {
-            while (clock.GetElapsedTime(start) < time)
+            do
             {
                 await TryAsync(() => recorder.Record(user.Name, "read", null, null, user.Read));
                 if (user.Write is { } write)
@@ -60,19 +77,21 @@ public sealed record LabRecording(History History, FaultSchedule Faults)
 
                 await Task.Delay(Pause);
             }
+            while (clock.GetElapsedTime(start) < time);
         }
-    }
 
-    private static async Task TryAsync(Func<Task> operation)
-    {
-        try
+        async Task TryAsync(Func<Task> operation)
         {
-            await operation();
-        }
+            try
+            {
+                await operation();
+            }
 #pragma warning disable CA1031 // Whatever it is, the recorder has noted that nobody knows what became of the operation.
-        catch (Exception)
+            catch (Exception e)
 #pragma warning restore CA1031
-        {
+            {
+                firstError ??= e;
+            }
         }
     }
 }

@@ -1,4 +1,3 @@
-using Fundamentals.Exercises;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 
@@ -21,16 +20,8 @@ public sealed class JupyterTests(NewContainer container)
             async (notebook, _) => await ExecuteAsync(python, notebook));
     }
 
-    private async Task ExecuteAsync(string python, string notebook)
-    {
-        var source = Path.Combine(container.Repository, "notebooks", notebook);
-        var result = container.PathOf(notebook);
-        await container.RunAsync(
-            python,
-            [Path.Combine(AppContext.BaseDirectory, "jupyter", "execute.py"), source, Path.GetDirectoryName(source)!, result],
-            (ProgressFile.FolderVariable, Path.GetDirectoryName(container.PathOf($"progress/{notebook}/.progress.json"))!));
-        Assert.Equal(Texts(await ExecutedNotebook.OfAsync(notebook)), Texts(NotebookDocument.Load(result)));
-    }
+    private async Task ExecuteAsync(string python, string notebook) =>
+        Assert.Equal(Texts(await ExecutedNotebook.OfAsync(notebook)), Texts(await container.ExecuteAsync(python, notebook)));
 
     // What a cell measures of this machine is different each time.
     private static IEnumerable<string> Texts(NotebookDocument notebook) => notebook.Cells.Where(cell => !cell.HasTag("measures")).SelectMany(cell => Joined(cell.Outputs)).Select(output => output switch

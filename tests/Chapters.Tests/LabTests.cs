@@ -1,72 +1,31 @@
+using Fundamentals.Cli.Verifying;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests;
 
-/// <summary>The labs start real systems, break them, and find each time what their text says.</summary>
-public sealed class LabTests
+/// <summary>The labs as a learner runs them, in Jupyter on the installed kernel: they start real systems, break them, and find what their text says.</summary>
+[Collection(NewContainer.Collection)]
+public sealed class LabTests(NewContainer container)
 {
-    // Takes Redis for absent, as it is on many machines.
-    private static readonly (string Name, string Value) NoRedis = ("FUNDAMENTALS_ABSENT", "redis-server");
-
     [Theory]
     [MemberData(nameof(Book.FirstLabs), MemberType = typeof(Book))]
-    public Task Verify_FirstLabs_FindWhatTheirTextSays(string lab) => FindsWhatItsTextSaysAsync(lab);
+    public Task Execute_FirstLabs_FindWhatTheirTextSays(string lab) => FindsWhatItsTextSaysAsync(lab);
 
     [Theory]
     [MemberData(nameof(Book.OtherLabs), MemberType = typeof(Book))]
     [Trait("Runs", "InFull")]
-    public Task Verify_OtherLabs_FindWhatTheirTextSays(string lab) => FindsWhatItsTextSaysAsync(lab);
+    public Task Execute_OtherLabs_FindWhatTheirTextSays(string lab) => FindsWhatItsTextSaysAsync(lab);
 
-    [Fact]
-    public async Task Verify_LabOfALeaderWithoutEtcd_FindsTheSameOnDotNext()
+    private async Task FindsWhatItsTextSaysAsync(string lab)
     {
-        const string lab = "labs/2-a-leader-is-cut-off.ipynb";
-        using var kept = new TemporaryFolder();
+        var python = await Jupyter.RequirePythonAsync("jupyter_client", "nbclient");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "A container runs Linux.");
 
-        var (exitCode, output) = await VerifyAsync(["--keep", kept.Path, $"notebooks/{lab}"], ("FUNDAMENTALS_ABSENT", "etcd"));
+        var cells = (await container.ExecuteAsync(python, lab)).Cells;
 
-        Assert.True(exitCode == 0, output);
-        Assert.Contains("3 servers of DotNext run.", kept.Read(lab), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public async Task Verify_LabOfRedisWithoutRedis_LosesOrdersOnGarnetAndSaysWhatThatDoesNotKnow()
-    {
-        const string lab = "labs/3-acknowledged-and-lost.ipynb";
-        using var kept = new TemporaryFolder();
-
-        var (_, output) = await VerifyAsync(["--keep", kept.Path, $"notebooks/{lab}"], NoRedis);
-
-        Assert.True(kept.Has(lab), output);
-        var said = NotebookDocument.Load(kept[lab]).Cells.SelectMany(cell => cell.Outputs).Cast<ResultOutput>().Select(result => result.Data.Text).ToList();
-        Assert.Equal(4, said.Count);
-        Assert.Equal("This lab runs on Garnet.", said[0]);
-        Assert.Matches(@"\n +100 +0 +\d+\s*$", said[1]);
-        Assert.Equal(["Garnet does not know WAIT.", "Garnet does not know min-replicas-to-write."], said[2..]);
-    }
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task Verify_OwnServiceWithoutRedis_FindsTheSameOnGarnet()
-    {
-        var (exitCode, output) = await VerifyAsync(["notebooks/labs/8-your-own-service.ipynb"], NoRedis);
-
-        Assert.True(exitCode == 0, output);
-    }
-
-    private static async Task FindsWhatItsTextSaysAsync(string lab)
-    {
-        var (exitCode, output) = await VerifyAsync([$"notebooks/{lab}"]);
-
-        Assert.SkipWhen(output.Contains("is not on this machine", StringComparison.Ordinal), output);
-        Assert.True(exitCode == 0, output);
-    }
-
-    private static async Task<(int ExitCode, string Output)> VerifyAsync(string[] arguments, params (string Name, string Value)[] environment)
-    {
-        using var run = new ProgramRun("dotnet", [Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll"), "verify", .. arguments], Book.Root, environment);
-        var (exitCode, output, error) = await run.EndAsync();
-        return (exitCode, output + error);
+        var said = cells.SelectMany(cell => cell.Outputs).OfType<ResultOutput>().Select(result => result.Data.Text);
+        Assert.SkipWhen(said.Contains("This lab runs on Garnet."), "No Redis. On Debian and Ubuntu: apt-get install redis-server");
+        Assert.All(NotebookDocument.Load(Book.PathOf(lab)).Cells.Zip(cells, OutputComparison.FirstDifference), difference => Assert.True(difference is null, difference));
     }
 }

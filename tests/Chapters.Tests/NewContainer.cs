@@ -1,4 +1,6 @@
 using Fundamentals.Cli.Kernelspecs;
+using Fundamentals.Exercises;
+using Fundamentals.Notebooks.Documents;
 using Fundamentals.Notebooks.Kernelspecs;
 
 namespace Chapters.Tests;
@@ -24,6 +26,17 @@ public sealed class NewContainer : IDisposable
     {
         await _created.Value;
         return await EndWellAsync(program, arguments, environment);
+    }
+
+    /// <summary>Executes a notebook there with the Jupyter project's own client, and gives it with its new outputs.</summary>
+    public async Task<NotebookDocument> ExecuteAsync(string python, string notebook)
+    {
+        var (source, result) = (Path.Combine(Repository, "notebooks", notebook), PathOf(notebook));
+        await RunAsync(
+            python,
+            [Path.Combine(AppContext.BaseDirectory, "jupyter", "execute.py"), source, Path.GetDirectoryName(source)!, result],
+            (ProgressFile.FolderVariable, Path.GetDirectoryName(PathOf($"progress/{notebook}/.progress.json"))!));
+        return NotebookDocument.Load(result);
     }
 
     /// <summary>Gives the variables with which a program is at home there.</summary>

@@ -16,6 +16,25 @@ public sealed class LabRecordingTests
         FaultSchedule.Empty);
 
     [Fact]
+    public void Keeps_ReadFromThePast_IsSequentialAndNotLinearizable()
+    {
+        var run = Recording with { History = History.Of(Operation.Write("ann", null, 1, 0, 10), Operation.Read("bob", null, null, 20, 30)) };
+
+        Assert.Equal(("yes", "no"), (run.Keeps("sequential"), run.Keeps("linearizable")));
+    }
+
+    [Fact]
+    public async Task MakeAsync_ServiceThatNeverAnswers_SaysWhyRatherThanPassingEveryCheck()
+    {
+        await using var lab = new Lab();
+        var ann = new LabUser("ann", () => throw new IOException("Connection refused."));
+
+        var failure = await Assert.ThrowsAsync<LabException>(() => LabRecording.MakeAsync(lab, TimeSpan.FromTicks(1), [ann]));
+
+        Assert.Equal("No request was answered, so there is nothing to judge. The first error: Connection refused.", failure.Message);
+    }
+
+    [Fact]
     public void MedianMs_Reads_IsTheMiddleOfThoseAnswered() => Assert.Equal((2.3, 100.0), (Recording.MedianMs("ann", "read"), Recording.MedianMs("ann", "write")));
 
     [Fact]

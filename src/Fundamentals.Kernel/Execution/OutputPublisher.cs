@@ -14,7 +14,7 @@ internal sealed class OutputPublisher : IDisposable
     /// <summary>How much console text of one cell is shown, and how much of one value: beyond, clients freeze.</summary>
     private const int MostText = 10_000_000;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromMilliseconds(25);
+    private static readonly TimeSpan FlushDelay = TimeSpan.FromMilliseconds(25);
 
     private readonly Lock _gate = new();
     private readonly Request _request;
@@ -84,7 +84,7 @@ internal sealed class OutputPublisher : IDisposable
         if (_ended)
             _streams.Flush();
         else if (wasEmpty)
-            _timer.Change(Patience, Timeout.InfiniteTimeSpan);
+            _timer.Change(FlushDelay, Timeout.InfiniteTimeSpan);
     }
 
     private void FlushWaiting()
@@ -93,7 +93,7 @@ internal sealed class OutputPublisher : IDisposable
         {
             _streams.Flush(keepHalfPair: true);
             if (!_streams.IsEmpty && !_ended)
-                _timer.Change(Patience, Timeout.InfiniteTimeSpan);
+                _timer.Change(FlushDelay, Timeout.InfiniteTimeSpan);
         }
     }
 

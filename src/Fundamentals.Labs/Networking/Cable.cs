@@ -15,17 +15,17 @@ internal sealed class Cable : IAsyncDisposable
     private readonly Func<string, string>? _callerOf;
     private readonly Func<string, string>? _greeting;
     private readonly int _serverPort;
-    private readonly TimeSpan _patience;
+    private readonly TimeSpan _connectTimeout;
     private readonly TcpListener _listener = new(IPAddress.Loopback, 0);
     private readonly ConcurrentDictionary<Connection, Task> _connections = new();
     private readonly CancellationTokenSource _end = new();
     private readonly Task _listening;
 
-    // callerOf finds a caller's name in the first bytes that it sends, and greeting says what arrives in their place. Patience
-    // is how long a connection waits for a server that does not listen yet.
-    public Cable(LabNetwork network, string caller, string server, int serverPort, Func<string, string>? callerOf = null, Func<string, string>? greeting = null, TimeSpan patience = default)
+    // callerOf finds a caller's name in the first bytes that it sends, and greeting says what arrives in their place.
+    // connectTimeout is how long a connection waits for a server that does not listen yet.
+    public Cable(LabNetwork network, string caller, string server, int serverPort, Func<string, string>? callerOf = null, Func<string, string>? greeting = null, TimeSpan connectTimeout = default)
     {
-        (_network, _caller, Server, _serverPort, _callerOf, _greeting, _patience) = (network, caller, server, serverPort, callerOf, greeting, patience);
+        (_network, _caller, Server, _serverPort, _callerOf, _greeting, _connectTimeout) = (network, caller, server, serverPort, callerOf, greeting, connectTimeout);
         _listener.Start();
         _listening = ListenAsync();
     }
@@ -81,7 +81,7 @@ internal sealed class Cable : IAsyncDisposable
                     first = Encoding.Latin1.GetBytes(_greeting?.Invoke(text) ?? text);
                 }
 
-                await connection.ConnectAsync(_serverPort, _patience, end.Token);
+                await connection.ConnectAsync(_serverPort, _connectTimeout, end.Token);
                 await Task.WhenAll(
                     CarryAsync(connection.Near, connection.Far, connection.Caller, Server, first, end),
                     CarryAsync(connection.Far, connection.Near, Server, connection.Caller, default, end));
@@ -166,7 +166,7 @@ internal sealed class Cable : IAsyncDisposable
 
         public string Caller { get; set; }
 
-        public async Task ConnectAsync(int port, TimeSpan patience, CancellationToken cancellationToken)
+        public async Task ConnectAsync(int port, TimeSpan connectTimeout, CancellationToken cancellationToken)
         {
             var since = Stopwatch.GetTimestamp();
             while (true)
@@ -176,7 +176,7 @@ internal sealed class Cable : IAsyncDisposable
                     await Far.ConnectAsync(IPAddress.Loopback, port, cancellationToken);
                     return;
                 }
-                catch (SocketException) when (Stopwatch.GetElapsedTime(since) < patience)
+                catch (SocketException) when (Stopwatch.GetElapsedTime(since) < connectTimeout)
                 {
                     // Not every system lets a socket try again.
                     Far.Dispose();

@@ -8,12 +8,14 @@ namespace Fundamentals.Labs.Networking;
 /// </summary>
 /// <remarks>
 /// TCP loses nothing: it sends again until it arrives. So what is sent into a partition waits, and arrives when that ends, if
-/// nobody has given up before. A connection can be made through a partition, and then says nothing.
+/// nobody has given up before. A connection can be made through a partition, and then says nothing. Every verb throws an
+/// <see cref="ArgumentException"/> for a name that no server and no caller has: a fault that cuts nothing would pass every test.
 /// </remarks>
 public sealed class LabNetwork : IAsyncDisposable
 {
     private readonly Lock _lock = new();
     private readonly HashSet<string> _servers = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _callers = new(StringComparer.Ordinal);
     private readonly List<Cable> _cables = [];
     private readonly List<ActiveFault> _faults = [];
     private readonly Dictionary<(string From, string To), TimeSpan> _delays = [];
@@ -38,32 +40,34 @@ public sealed class LabNetwork : IAsyncDisposable
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(from);
         ArgumentException.ThrowIfNullOrWhiteSpace(to);
-        return Connect(new Cable(this, from, to, port));
+        return Connect(new Cable(this, from, to, port), from);
     }
 
     /// <summary>Lays a cable to a server for callers that all know it by the same port, and say who they are.</summary>
     /// <param name="callerOf">Finds a caller's name in the first bytes that it sends, of which each is a character.</param>
     /// <param name="to">The server's name.</param>
     /// <param name="port">Where it listens.</param>
+    /// <param name="callers">The names of those callers that are no servers of the lab.</param>
     /// <returns>The port on which it is reached through this cable.</returns>
-    public int Connect(Func<string, string> callerOf, string to, int port)
+    public int Connect(Func<string, string> callerOf, string to, int port, params IEnumerable<string> callers)
     {
+        ArgumentNullException.ThrowIfNull(callers);
         ArgumentNullException.ThrowIfNull(callerOf);
         ArgumentException.ThrowIfNullOrWhiteSpace(to);
-        return Connect(new Cable(this, caller: "", to, port, callerOf));
+        return Connect(new Cable(this, caller: "", to, port, callerOf), callers);
     }
 
     /// <summary>Lays a cable for callers that need more help than others.</summary>
     /// <param name="from">Who calls.</param>
     /// <param name="to">The server's name.</param>
     /// <param name="port">Where it listens.</param>
-    /// <param name="patience">How long a connection waits for a server that does not listen yet.</param>
+    /// <param name="connectTimeout">How long a connection waits for a server that does not listen yet.</param>
     /// <param name="greeting">
     /// Makes what arrives of the first bytes, of which each is a character. A caller may say there where it is reached itself:
     /// unless that is changed on the way, the answer goes past the cables.
     /// </param>
-    internal int Connect(string from, string to, int port, TimeSpan patience, Func<string, string>? greeting = null) =>
-        Connect(new Cable(this, from, to, port, greeting: greeting, patience: patience));
+    internal int Connect(string from, string to, int port, TimeSpan connectTimeout, Func<string, string>? greeting = null) =>
+        Connect(new Cable(this, from, to, port, greeting: greeting, connectTimeout: connectTimeout), from);
 
     /// <summary>Cuts two groups of servers or callers off from each other.</summary>
     /// <returns>Disposing of it ends this fault.</returns>
@@ -81,15 +85,33 @@ public sealed class LabNetwork : IAsyncDisposable
 
     /// <summary>Cuts a server off from all other servers; callers that are none reach it still.</summary>
     /// <returns>Disposing of it ends this fault.</returns>
-    public IDisposable Isolate(string server) => Begin(Fault.Isolate(server));
-
-    /// <summary>Ends every partition and isolation: what waited arrives.</summary>
-    public void Heal()
+    /// <exception cref="ArgumentException">There is no such server.</exception>
+    public IDisposable Isolate(string server)
     {
         lock (_lock)
-            _faults.ForEach(active => active.End());
-        SignalChange();
+        {
+            if (_callers.Contains(server) && !_servers.Contains(server))
+                throw new ArgumentException($"'{server}' is a caller, and only servers are isolated. Use Partition, and name whom it is not to reach.", nameof(server));
+        }
+
+        return Begin(Fault.Isolate(server));
     }
+
+    /// <summary>Ends every partition and isolation: what waited arrives.</summary>
+    public void Heal() => End(active => active.Fault.Kind != FaultKind.Hold);
+
+    /// <summary>
+    /// Keeps what two groups send each other, both ways. Over TCP a partition does the same, but this outlasts <see cref="Heal"/>.
+    /// One direction alone is held by <see cref="PartitionOneWay(string, string)"/>.
+    /// </summary>
+    /// <returns>Disposing of it ends this fault.</returns>
+    public IDisposable Hold(IEnumerable<string> group, IEnumerable<string> others) => Begin(Fault.Hold(group, others));
+
+    /// <inheritdoc cref="Hold(IEnumerable{string}, IEnumerable{string})"/>
+    public IDisposable Hold(string group, string others) => Hold([group], [others]);
+
+    /// <summary>Ends every hold: what was kept arrives, in order, unless a partition lies in its way.</summary>
+    public void Release() => End(active => active.Fault.Kind == FaultKind.Hold);
 
     /// <summary>Makes everything that is sent from one to another from now on take longer.</summary>
     /// <param name="from">Who sends.</param>
@@ -98,6 +120,7 @@ public sealed class LabNetwork : IAsyncDisposable
     public void Delay(string from, string to, TimeSpan by)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(by, TimeSpan.Zero);
+        RequireKnown(from, to);
         lock (_lock)
             _delays[(from, to)] = by;
     }
@@ -105,6 +128,7 @@ public sealed class LabNetwork : IAsyncDisposable
     /// <summary>Breaks every connection between two, in the middle of whatever they say.</summary>
     public void Reset(string one, string other)
     {
+        RequireKnown(one, other);
         lock (_lock)
             _cables.ForEach(cable => cable.Reset(one, other));
     }
@@ -112,9 +136,23 @@ public sealed class LabNetwork : IAsyncDisposable
     /// <summary>Ends every connection.</summary>
     public async ValueTask DisposeAsync()
     {
-        Heal();
-        foreach (var cable in _cables)
+        End(_ => true);
+        Cable[] cables;
+        lock (_lock)
+        {
+            cables = [.. _cables];
+            _cables.Clear();
+        }
+
+        foreach (var cable in cables)
             await cable.DisposeAsync();
+    }
+
+    /// <summary>Notes a server, to which no cable need lead: a replica may only ever call.</summary>
+    internal void AddServer(string name)
+    {
+        lock (_lock)
+            _servers.Add(name);
     }
 
     /// <summary>Tells which faults there were since a moment, and when, counted from then.</summary>
@@ -160,35 +198,45 @@ public sealed class LabNetwork : IAsyncDisposable
         _ => (fault.Nodes.Contains(from) && fault.Others.Contains(to)) || (fault.Nodes.Contains(to) && fault.Others.Contains(from)),
     };
 
-    private int Connect(Cable cable)
+    private int Connect(Cable cable, params IEnumerable<string> callers)
     {
         lock (_lock)
         {
             _servers.Add(cable.Server);
+            _callers.UnionWith(callers);
             _cables.Add(cable);
         }
 
         return cable.Port;
     }
 
+    private void RequireKnown(params IEnumerable<string> names)
+    {
+        string[] known;
+        lock (_lock)
+            known = [.. _servers.Union(_callers).Order(StringComparer.Ordinal)];
+        if (names.Except(known).ToList() is [var stranger, ..])
+            throw new ArgumentException($"Nobody is called '{stranger}' in this lab. {(known.Length > 0 ? $"There are: {string.Join(", ", known)}." : "Lay a cable with Connect first.")}", nameof(names));
+    }
+
     private Ending Begin(Fault fault)
     {
+        RequireKnown(fault.Nodes.Concat(fault.Others));
         var active = new ActiveFault(fault);
         lock (_lock)
             _faults.Add(active);
-        return new Ending(() =>
-        {
-            lock (_lock)
-                active.End();
-            SignalChange();
-        });
+        return new Ending(() => End(one => one == active));
     }
 
-    private void SignalChange()
+    private void End(Predicate<ActiveFault> which)
     {
         TaskCompletionSource before;
         lock (_lock)
+        {
+            _faults.FindAll(which).ForEach(active => active.End());
             (before, _changed) = (_changed, NewSignal());
+        }
+
         before.SetResult();
     }
 

@@ -9,11 +9,17 @@ internal sealed class LabFolder : IDisposable
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("fundamentals-lab-");
 
-    // Its input ends with this process. It belongs to no tree of processes, since the whole tree may be killed, and minds no
+    // Its input is a line if the lab is ended, and ends without one if this process ends first.
+    // It belongs to no tree of processes, since the whole tree may be killed, and minds no
     // Ctrl-C. Servers that are killed at the same moment may write for a little while yet.
     private const string Clean = """
         exec 3<&0
-        { trap '' INT TERM HUP; cat <&3; sleep 0.5; rm -rf "$1"; sleep 1; rm -rf "$1"; } >/dev/null 2>&1 &
+        {
+            trap '' INT TERM HUP PIPE
+            read -r farewell <&3 || echo "A lab was still running when its process ended: its servers are stopped, and its files deleted." >&2
+            exec 2>/dev/null
+            sleep 0.5; rm -rf "$1"; sleep 1; rm -rf "$1"
+        } >/dev/null &
         """;
 
     private readonly Process? _cleaner;
@@ -40,6 +46,7 @@ internal sealed class LabFolder : IDisposable
             // A process that a killed server had started has written there meanwhile; the cleaner comes after it.
         }
 
+        _cleaner?.StandardInput.WriteLine();
         _cleaner?.StandardInput.Close();
         _cleaner?.Dispose();
     }

@@ -23,7 +23,7 @@ public sealed class LabServer : IAsyncDisposable
         kill $watcher
         """;
 
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
 
     private readonly string _program;
     private readonly IReadOnlyList<string> _arguments;
@@ -98,8 +98,8 @@ public sealed class LabServer : IAsyncDisposable
         {
             if (watcher.HasExited)
                 throw new LabException($"{Name} has ended. The last that it said: {LastWords()}");
-            if (Stopwatch.GetElapsedTime(since) > Patience)
-                throw new LabException($"{Name} does not accept connections on port {Port} after {Patience.TotalSeconds} s. The last that it said: {LastWords()}");
+            if (Stopwatch.GetElapsedTime(since) > StartTimeout)
+                throw new LabException($"{Name} does not accept connections on port {Port} after {StartTimeout.TotalSeconds} s. The last that it said: {LastWords()}");
             await Task.Delay(20);
         }
     }

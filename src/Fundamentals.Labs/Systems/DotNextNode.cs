@@ -17,7 +17,7 @@ namespace Fundamentals.Labs.Systems;
 internal sealed class DotNextNode : IStateMachine, IAsyncDisposable
 {
     private const string Forwarded = "X-Forwarded";
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(5);
+    private static readonly TimeSpan RequestTimeout = TimeSpan.FromSeconds(5);
 
     private readonly ConcurrentDictionary<string, (string Value, int Version)> _values = new(StringComparer.Ordinal);
     private readonly ConcurrentDictionary<string, HttpClient> _leaders = new(StringComparer.Ordinal);
@@ -156,12 +156,12 @@ internal sealed class DotNextNode : IStateMachine, IAsyncDisposable
         if (asked.TryGetProperty("serializable", out var fromMemory) && fromMemory.GetBoolean())
             return Read(asked);
         // Reads go to the leader, as writes do: whom a follower's own read barrier asks may have been deposed, and does not notice.
-        using var patience = new CancellationTokenSource(Patience);
-        var leader = await _raft.WaitForLeaderAsync(Patience, patience.Token);
+        using var deadline = new CancellationTokenSource(RequestTimeout);
+        var leader = await _raft.WaitForLeaderAsync(RequestTimeout, deadline.Token);
         if (leader.IsRemote)
-            return forwarded ? throw new NotLeaderException() : await AskAsync(_names[leader.EndPoint], method, question, patience.Token);
+            return forwarded ? throw new NotLeaderException() : await AskAsync(_names[leader.EndPoint], method, question, deadline.Token);
         // Whoever has lost the lead has no say any more.
-        using var leads = CancellationTokenSource.CreateLinkedTokenSource(await _raft.WaitForLeadershipAsync(patience.Token), patience.Token);
+        using var leads = CancellationTokenSource.CreateLinkedTokenSource(await _raft.WaitForLeadershipAsync(deadline.Token), deadline.Token);
         if (method == "/v3/kv/put")
         {
             await _raft.ReplicateAsync(Encoding.Latin1.GetBytes(question), token: leads.Token);

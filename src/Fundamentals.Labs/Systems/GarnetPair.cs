@@ -10,7 +10,7 @@ namespace Fundamentals.Labs.Systems;
 /// <summary>How two servers of Garnet become a <see cref="RedisPair"/>: it copies data only within what Redis calls a cluster.</summary>
 internal static class GarnetPair
 {
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
 
     /// <summary>Starts both. Each copies to, and asks, the other through the lab's cables.</summary>
     public static async Task<(LabServer Primary, LabServer Replica)> StartAsync(Lab lab)
@@ -49,7 +49,7 @@ internal static class GarnetPair
         await AskAsync("READONLY");
         for (var since = Stopwatch.GetTimestamp(); await AskAsync(command) is var answer && answer != expected; await Task.Delay(20))
         {
-            if (Stopwatch.GetElapsedTime(since) > Patience)
+            if (Stopwatch.GetElapsedTime(since) > StartTimeout)
                 throw new LabException($"{server.Name} answers to {string.Join(' ', command)}: {answer}");
         }
 

@@ -33,6 +33,7 @@ public sealed class NatsQueue : IAsyncDisposable
         var port = Lab.FreePort();
         await lab.StartAsync("nats", Program, port, folder => ["--addr", "127.0.0.1", "--port", port.ToString(CultureInfo.InvariantCulture), "--jetstream", "--store_dir", folder]);
         var queue = new NatsQueue(lab, port, acknowledgeWithin);
+        lab.Add(queue);
         await new NatsJSContext(queue._publisher).CreateStreamAsync(new StreamConfig(Name, [Name]) { Retention = StreamConfigRetention.Workqueue });
         return queue;
     }

@@ -62,12 +62,12 @@ public sealed class ZooKeeperClient : IDisposable
 
     private async Task<(int Error, byte[] Answer)> AskAsync(int what, params object[] details)
     {
-        using var patience = new CancellationTokenSource(_timeout);
+        using var deadline = new CancellationTokenSource(_timeout);
         try
         {
             if (_server is null)
-                await ConnectAsync(patience.Token);
-            var answer = await TalkAsync([++_asked, what, .. details], patience.Token);
+                await ConnectAsync(deadline.Token);
+            var answer = await TalkAsync([++_asked, what, .. details], deadline.Token);
             _seen = Math.Max(_seen, BinaryPrimitives.ReadInt64BigEndian(answer.AsSpan(4)));
             var error = BinaryPrimitives.ReadInt32BigEndian(answer.AsSpan(12));
             return error is 0 or NoNode or NodeExists ? (error, answer[16..]) : throw new IOException($"ZooKeeper refuses, with error {error}.");

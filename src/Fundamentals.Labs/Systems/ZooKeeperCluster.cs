@@ -40,7 +40,7 @@ public sealed class ZooKeeperCluster
 
     // Servers call others that do not listen yet: at the start, and when a new leader has been elected. They would soon try
     // again if nobody answered, but the cable does, and what they have told it counts as sent.
-    private static readonly TimeSpan Patience = TimeSpan.FromSeconds(30);
+    private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
 
     private readonly Lab _lab;
 
@@ -54,16 +54,16 @@ public sealed class ZooKeeperCluster
 
     /// <summary>Starts the servers, and waits until <c>zookeeper3</c> leads the two others.</summary>
     /// <param name="lab">The lab that they belong to.</param>
-    /// <param name="leaderPatience">
+    /// <param name="leaderTimeout">
     /// After how long a silence <c>zookeeper3</c> gives the others up (<c>syncLimit</c>), at least 1 s; 2 s if left out, as for
     /// the others.
     /// </param>
     /// <exception cref="LabException">Java or ZooKeeper is not on this machine, or does not start.</exception>
-    public static async Task<ZooKeeperCluster> StartAsync(Lab lab, TimeSpan? leaderPatience = null)
+    public static async Task<ZooKeeperCluster> StartAsync(Lab lab, TimeSpan? leaderTimeout = null)
     {
         ArgumentNullException.ThrowIfNull(lab);
-        var patience = leaderPatience ?? TimeSpan.FromSeconds(2);
-        ArgumentOutOfRangeException.ThrowIfLessThan(patience, TimeSpan.FromSeconds(1), nameof(leaderPatience));
+        var silence = leaderTimeout ?? TimeSpan.FromSeconds(2);
+        ArgumentOutOfRangeException.ThrowIfLessThan(silence, TimeSpan.FromSeconds(1), nameof(leaderTimeout));
         Program.Find();
         var classes = FindClasses() ?? throw Program.Absent("ZooKeeper");
         var members = Enumerable.Range(1, 3).Select(id => new Member(id, Lab.FreePort(), Lab.FreePort(), Lab.FreePort())).ToList();
@@ -72,7 +72,7 @@ public sealed class ZooKeeperCluster
         Task<LabServer> StartOneAsync(Member member) => lab.StartAsync(member.Name, Program, member.ClientPort, folder =>
         {
             File.WriteAllText(Path.Combine(folder, "myid"), Text(member.Id));
-            var ticks = (int)((member.Id == 3 ? patience : TimeSpan.FromSeconds(2)).TotalMilliseconds / TickMs);
+            var ticks = (int)((member.Id == 3 ? silence : TimeSpan.FromSeconds(2)).TotalMilliseconds / TickMs);
             File.WriteAllLines(Path.Combine(folder, "zoo.cfg"), [.. Settings(folder, member.ClientPort, ticks), .. members.Select(other => $"server.{other.Id}={addresses[(member, other)]}")]);
             File.WriteAllText(Path.Combine(folder, "logback.xml"), Logback);
             return [.. Java, ErrorsOnly, "-cp", $"{folder}:{classes}", "org.apache.zookeeper.server.quorum.QuorumPeerMain", Path.Combine(folder, "zoo.cfg")];
@@ -97,10 +97,10 @@ public sealed class ZooKeeperCluster
         var target = Servers.FirstOrDefault(one => one.Name == server)
             ?? throw new ArgumentException($"There is no server '{server}', only {string.Join(", ", Servers.Select(one => one.Name))}.", nameof(server));
         var client = new ZooKeeperClient(_lab.Network.Connect(name, server, target.Port), timeout ?? TimeSpan.FromSeconds(1));
-        using var patience = new CancellationTokenSource(Patience);
+        using var deadline = new CancellationTokenSource(StartTimeout);
         try
         {
-            await client.ConnectAsync(patience.Token);
+            await client.ConnectAsync(deadline.Token);
             return client;
         }
         catch
@@ -140,13 +140,13 @@ public sealed class ZooKeeperCluster
         {
             // It says where it listens itself, and of two the one with the higher number calls back there. All ports have five
             // digits, so the message keeps its length.
-            elections[(from, to)] = lab.Network.Connect(from.Name, to.Name, to.ElectionPort, Patience, greeting =>
+            elections[(from, to)] = lab.Network.Connect(from.Name, to.Name, to.ElectionPort, StartTimeout, greeting =>
                 greeting.Replace($"127.0.0.1:{from.ElectionPort}", $"127.0.0.1:{elections[(to, from)]}", StringComparison.Ordinal));
         }
 
         return pairs.ToDictionary(pair => pair, pair => pair.From == pair.To
             ? $"127.0.0.1:{pair.To.LogPort}:{pair.To.ElectionPort}"
-            : $"127.0.0.1:{lab.Network.Connect(pair.From.Name, pair.To.Name, pair.To.LogPort, Patience)}:{elections[pair]}");
+            : $"127.0.0.1:{lab.Network.Connect(pair.From.Name, pair.To.Name, pair.To.LogPort, StartTimeout)}:{elections[pair]}");
     }
 
     private static string[] Settings(string folder, int port, int syncLimit) =>

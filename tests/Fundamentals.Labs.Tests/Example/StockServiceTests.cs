@@ -29,7 +29,7 @@ public sealed class StockServiceTests
         });
 
         var verdict = ConsistencyModel.Named("linearizable").Check(run.History);
-        Assert.False(verdict.IsViolated, $"{verdict}");
+        Assert.True(verdict.IsSatisfied, $"{verdict}");
         Assert.Contains(run.WhileCut, asked => !asked.HasAnswer);
     }
 }

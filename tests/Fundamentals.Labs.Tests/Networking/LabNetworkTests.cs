@@ -64,7 +64,7 @@ public sealed class LabNetworkTests : IAsyncDisposable
     [Fact]
     public async Task Connect_CallersThatSayWhoTheyAre_AreToldApart()
     {
-        var port = _network.Connect(bytes => bytes.Split(' ')[0], "shop", _server.Port);
+        var port = _network.Connect(bytes => bytes.Split(' ')[0], "shop", _server.Port, "ann", "bob");
         using var ann = await EchoServer.CallAsync(port);
         using var bob = await EchoServer.CallAsync(port);
 
@@ -74,6 +74,56 @@ public sealed class LabNetworkTests : IAsyncDisposable
         await bob.SayAsync("bob calls");
         Assert.Equal("bob calls", await bob.HearAsync());
         await Assert.ThrowsAsync<TimeoutException>(() => ann.HearAsync().WaitAsync(AWhile));
+    }
+
+    [Fact]
+    public async Task Hold_AfterHeal_LastsUntilRelease()
+    {
+        using var ann = await EchoServer.CallAsync(_network.Connect("ann", "shop", _server.Port));
+        _network.Hold("ann", "shop");
+        await ann.SayAsync("hello");
+        var answer = ann.HearAsync();
+
+        _network.Heal();
+        await Assert.ThrowsAsync<TimeoutException>(() => answer.WaitAsync(AWhile));
+
+        _network.Release();
+        Assert.Equal("hello", await answer.WaitAsync(Patience.Limit));
+    }
+
+    [Fact]
+    public void Verbs_MisspeltName_SayWhoThereIs()
+    {
+        _network.Connect("ann", "shop", _server.Port);
+        Action[] verbs =
+        [
+            () => _network.Partition("ann", "shoop"), () => _network.PartitionOneWay("shoop", "ann"), () => _network.Isolate("shoop"),
+            () => _network.Hold("ann", "shoop"), () => _network.Delay("ann", "shoop", AWhile), () => _network.Reset("shoop", "ann"),
+        ];
+
+        Assert.All(verbs, verb => Assert.Equal("Nobody is called 'shoop' in this lab. There are: ann, shop. (Parameter 'names')", Assert.Throws<ArgumentException>(verb).Message));
+        Assert.Empty(_network.Active);
+    }
+
+    [Fact]
+    public void Isolate_ACaller_SaysWhatToUse()
+    {
+        _network.Connect("ann", "shop", _server.Port);
+
+        Assert.StartsWith("'ann' is a caller, and only servers are isolated. Use Partition", Assert.Throws<ArgumentException>(() => _network.Isolate("ann")).Message, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task DisposeAsync_Twice_EndsTheConnectionsOnce()
+    {
+        using var ann = await EchoServer.CallAsync(_network.Connect("ann", "shop", _server.Port));
+        await ann.SayAsync("one");
+        await ann.HearAsync();
+
+        await _network.DisposeAsync();
+        await _network.DisposeAsync();
+
+        await Assert.ThrowsAsync<IOException>(ann.HearAsync);
     }
 
     [Fact]

@@ -2,6 +2,7 @@ using System.Net;
 using System.Net.Sockets;
 using Fundamentals.Labs.Servers;
 using Fundamentals.Labs.Systems;
+using Fundamentals.Labs.Tests.Networking;
 
 namespace Fundamentals.Labs.Tests.Servers;
 
@@ -48,7 +49,7 @@ public sealed class LabServerTests : IAsyncDisposable
     {
         Assert.SkipUnless(RedisServer.Program.IsInstalled, "No Redis. On Debian and Ubuntu: apt-get install redis-server");
         var port = Lab.FreePort();
-        var server = await _lab.StartAsync("redis", RedisServer.Program, port, folder => ["--port", $"{port}", "--dir", folder]);
+        var server = await _lab.StartAsync("redis", RedisServer.Program, port, folder => ["--bind", "127.0.0.1", "--port", $"{port}", "--dir", folder]);
         File.WriteAllText(Path.Combine(server.Folder, "mine"), "kept");
 
         await server.CrashAsync();
@@ -59,6 +60,19 @@ public sealed class LabServerTests : IAsyncDisposable
         Assert.Equal("kept", File.ReadAllText(Path.Combine(server.Folder, "mine")));
         await _lab.DisposeAsync();
         Assert.False(Directory.Exists(server.Folder));
+    }
+
+    [Fact]
+    public async Task StartAsync_ServerThatOnlyCalls_IsCutOffLikeAnyOther()
+    {
+        using var primary = new EchoServer();
+        await RedisServer.StartAsync(_lab, "replica");
+        using var replica = await EchoServer.CallAsync(_lab.Network.Connect("replica", "primary", primary.Port));
+
+        _lab.Network.Isolate("primary");
+        await replica.SayAsync("news?");
+
+        await Assert.ThrowsAsync<TimeoutException>(() => replica.HearAsync().WaitAsync(TimeSpan.FromMilliseconds(100)));
     }
 
     public ValueTask DisposeAsync() => _lab.DisposeAsync();

@@ -9,7 +9,7 @@ public sealed class ZooKeeperClusterTests
     {
         Assert.SkipUnless(ZooKeeperCluster.IsInstalled, "No ZooKeeper. On Debian and Ubuntu: apt-get install default-jre-headless libzookeeper-java");
         await using var lab = new Lab();
-        var zooKeeper = await ZooKeeperCluster.StartAsync(lab, leaderPatience: TimeSpan.FromSeconds(30));
+        var zooKeeper = await ZooKeeperCluster.StartAsync(lab, leaderTimeout: TimeSpan.FromSeconds(30));
         Assert.Equal("zookeeper3", await zooKeeper.LeaderAsync());
         using var ann = await zooKeeper.ConnectAsync("ann", "zookeeper3");
         using var bob = await zooKeeper.ConnectAsync("bob", "zookeeper1", TimeSpan.FromSeconds(10));

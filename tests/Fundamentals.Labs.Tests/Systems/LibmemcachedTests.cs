@@ -1,0 +1,27 @@
+using Fundamentals.Labs.Systems;
+using Fundamentals.Partitioning;
+
+namespace Fundamentals.Labs.Tests.Systems;
+
+public sealed class LibmemcachedTests
+{
+    private static readonly string[] Keys = [.. Enumerable.Range(1, 10_000).Select(i => $"größe:{i}")];
+
+    [Fact]
+    public void ServersFor_KetamaWeightedOnUpTo100Servers_AreThoseOfKetamaRing()
+    {
+        Assert.SkipUnless(Libmemcached.IsInstalled, "No libmemcached. On Debian and Ubuntu: apt-get install libmemcached-dev");
+        Assert.All(Enumerable.Range(1, 100), servers =>
+        {
+            string[] hosts = [.. Enumerable.Range(1, servers).Select(i => $"cache{i}")];
+            var ring = KetamaRing.Of(KetamaClient.Libmemcached, hosts);
+
+            Assert.Equal(Keys.Select(key => ring.NodeFor(key)), Libmemcached.ServersFor(Keys, hosts, LibmemcachedBehavior.KetamaWeighted));
+        });
+    }
+
+    [Fact]
+    public void ServersFor_HostWithAPort_SaysWhatToGive() => Assert.Equal(
+        "Give at least one host, each a name without a port, and not [a, b:11212]. (Parameter 'hosts')",
+        Assert.Throws<ArgumentException>(() => Libmemcached.ServersFor(Keys, ["a", "b:11212"], LibmemcachedBehavior.None)).Message);
+}
