@@ -1,25 +1,33 @@
 "use strict";
 // The menu of what a reader has done on a page: to take it home as a notebook, or to forget it.
 (() => {
-  const { element, work, setAsking } = window.book;
+  const { element, keep, recall, work, setAsking } = window.book;
   const root = document.documentElement;
   const notebook = document.getElementById("notebook");
   if (!notebook && !document.querySelector(".guess, .guessed")) return;
 
-  const count = (kind, one, many) => {
-    const all = Object.values(work[kind]).filter(Boolean).length;
+  // Of the whole book, as the engine has last told it.
+  const solved = () => {
+    try { return [...JSON.parse(recall("progress")).solved]; } catch { return []; }
+  };
+
+  const count = (things, one, many) => {
+    const all = Object.values(things).filter(Boolean).length;
     return all === 0 ? [] : [`${all} ${all === 1 ? one : many}`];
   };
 
-  // The notebook with the reader's code in its cells, and each guess above the cell that it is about.
+  const note = (id, text) => ({ cell_type: "markdown", id, metadata: {}, source: [`> ${text}`] });
+
+  // The notebook with the reader's code in its cells, each guess above the cell that it is about, and at its end what is solved.
   const withWork = () => {
     const document = JSON.parse(notebook.textContent);
     document.cells = document.cells.flatMap((cell, i) => {
       const key = cell.id ?? String(i);
       const guess = work.guesses[key];
       const changed = key in work.edits ? { ...cell, source: work.edits[key].split(/(?<=\n)/) } : cell;
-      return guess ? [{ cell_type: "markdown", id: `${key.slice(0, 58)}-guess`, metadata: {}, source: [`> **My guess.** ${guess}`] }, changed] : [changed];
+      return guess ? [note(`${key.slice(0, 58)}-guess`, `**My guess.** ${guess}`), changed] : [changed];
     });
+    if (solved().length > 0) document.cells.push(note("my-progress", `**Exercises that I have solved.** ${solved().join(", ")}`));
     return JSON.stringify(document, null, 1);
   };
 
@@ -43,14 +51,18 @@
     return made;
   };
   const forgetButton = button("Forget it", forget);
+  const unsolveButton = button("Forget what is solved", () => { keep("progress", null); location.reload(); });
   const menu = element("div", { id: "work", className: "menu", popover: "auto" },
     element("label", {}, asks, " Ask me to predict before I see an answer"),
     summary,
-    ...notebook ? [button("Download as a notebook", download)] : [], forgetButton);
+    ...notebook ? [button("Download as a notebook", download)] : [], forgetButton, unsolveButton);
   menu.addEventListener("beforetoggle", () => {
-    const done = [...count("guesses", "guess", "guesses"), ...count("edits", "changed cell", "changed cells")];
+    const done = [...count(work.guesses, "guess", "guesses"), ...count(work.edits, "changed cell", "changed cells")];
     summary.textContent = done.length === 0 ? "Guesses and changed cells are kept in this browser." : `Kept in this browser: ${done.join(", ")}.`;
+    const [exercises] = count(solved(), "exercise", "exercises");
+    if (exercises) summary.append(` Solved in the whole book: ${exercises}.`);
     forgetButton.hidden = done.length === 0;
+    unsolveButton.hidden = !exercises;
   });
   const opener = button("Your work", () => {});
   opener.className = "opener";

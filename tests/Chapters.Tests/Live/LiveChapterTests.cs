@@ -1,73 +1,140 @@
 using Chapters.Tests.Pages;
+using Fundamentals.Notebooks.Documents;
 using Microsoft.Playwright;
 
 namespace Chapters.Tests.Live;
 
-/// <summary>A reader's way through the first chapter in a browser, with the engine that readers have.</summary>
+/// <summary>A reader's way through a chapter in a browser, with the engine that readers have.</summary>
 [Collection(LiveEngine.Collection)]
 public sealed class LiveChapterTests(LiveEngine engine)
 {
-    private const string Solution = "IEnumerable<string> Lost(Trace trace) => trace.Events.Where(e => e.Kind == TraceKind.Drop).Select(e => e.Message!.To);\n\nChapter00.WhatGotLost.Check(Lost)";
+    private const int PhoneWidth = 390;
 
     [Fact]
     public async Task FirstChapter_ReadRunBrokenAndSolved_WorksAlsoAfterAReloadWithoutANetwork()
     {
-        var open = await engine.OpenBookAsync();
+        var open = await engine.OpenBookAsync("00-start-here");
         await open.Page.EvaluateAsync("window.printed = [...document.querySelectorAll('#cell-5 .outputs > *, #cell-7 .outputs > *, #cell-8 .outputs > *')]");
 
-        await SolveAsync(open);
+        await SolveAsync(open, "00-start-here.ipynb");
 
         // What came out as it is printed was left alone.
         Assert.True(await open.Page.EvaluateAsync<bool>("window.printed.length === 3 && window.printed.every(output => output.isConnected)"));
-
+        await AssertFitsAPhoneAsync(open);
         await EndARunawayCellAsync(open);
-
-        await open.UntilAsync("async () => await caches.match('index.html') && await caches.match('live/libraries.pack')");
-        await open.Page.Context.SetOfflineAsync(true);
-        await open.Page.ReloadAsync();
-        await open.ReadyAsync();
-        await Assertions.Expect(open.Page.Locator("#cell-9 .cm-content")).ToContainTextAsync("TraceKind.Drop");
-        await open.Page.Locator("#cell-9 .run").ClickAsync();
-        await AssertSolvedAsync(open);
-        await open.Page.Context.SetOfflineAsync(false);
+        await OfflineAsync(open, async () =>
+        {
+            await AssertProgressIsKeptAsync(open, "0.1");
+            await Cell(open, 2, ".undo").ClickAsync();
+            await Cell(open, 9, ".run").ClickAsync();
+            await AssertSolvedAsync(open, 9);
+        });
         Assert.Empty(open.Problems);
     }
 
-    // With the keyboard alone, from the top of the page.
-    private static async Task SolveAsync(OpenPage open)
+    [Theory]
+    [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
+    [Trait("Runs", "InFull")]
+    public async Task EveryPage_SolvedRunToItsEndAndBroken_WorksAlsoAfterAReloadWithoutANetwork(string notebook)
     {
-        var keyboard = open.Page.Keyboard;
-        for (var presses = 0; await FocusedAsync(open) != "Edit Cell 9"; presses++)
+        var open = await engine.OpenBookAsync(Path.ChangeExtension(notebook, null));
+
+        var exercise = await SolveAsync(open, notebook);
+        var last = CodeOf(notebook).Count;
+        await Cell(open, last, ".run").ClickAsync();
+        await EndedAsync(open, last);
+
+        Assert.All(await open.Page.Locator(".cell .state").AllTextContentsAsync(), state => Assert.Matches("^(Took|No browser can run this)", state));
+        await AssertFitsAPhoneAsync(open);
+        await EndARunawayCellAsync(open);
+        await OfflineAsync(open, () => AssertProgressIsKeptAsync(open, exercise));
+        Assert.Empty(open.Problems);
+    }
+
+    private static ILocator Cell(OpenPage open, int cell, string part) => open.Page.Locator($"#cell-{cell} {part}");
+
+    private static List<string> CodeOf(string notebook) =>
+        [.. NotebookDocument.Load(Book.PathOf(notebook)).Cells.Where(NotebookRunner.IsRunnable).Select(cell => cell.Source)];
+
+    // The first exercise, with the keyboard alone, from the top of the page. Gives its number.
+    private static async Task<string> SolveAsync(OpenPage open, string notebook)
+    {
+        var file = Path.GetFileName(notebook);
+        bool Checks(string code) => code.Contains($"Chapter{file[..2]}.", StringComparison.Ordinal) && code.Contains(".Check(", StringComparison.Ordinal);
+        var (cell, keyboard) = (CodeOf(notebook).FindIndex(Checks) + 1, open.Page.Keyboard);
+        for (var presses = 0; await open.Page.EvaluateAsync<string?>("document.activeElement.ariaLabel") != $"Edit Cell {cell}"; presses++)
         {
-            Assert.True(presses < 300, "The tab key does not lead to the exercise.");
+            Assert.True(presses < 1000, "The tab key does not lead to the exercise.");
             await keyboard.PressAsync("Tab");
         }
 
         await keyboard.PressAsync("Enter");
-        await Assertions.Expect(open.Page.GetByRole(AriaRole.Textbox, new() { Name = "Code of Cell 9" })).ToBeFocusedAsync();
-        await keyboard.PressAsync("Control+A");
-        await keyboard.TypeAsync(Solution);
-        await keyboard.PressAsync("Control+Enter");
-        await AssertSolvedAsync(open);
+        await EnterAsync(open, cell, CodeOf($"solutions/{file}").First(Checks));
+        await AssertSolvedAsync(open, cell);
+        return $"{int.Parse(file[..2])}.1";
+    }
+
+    // Puts other code into the editor that is about to have the focus, and runs it.
+    private static async Task EnterAsync(OpenPage open, int cell, string code)
+    {
+        await Assertions.Expect(open.Page.GetByRole(AriaRole.Textbox, new() { Name = $"Code of Cell {cell}", Exact = true })).ToBeFocusedAsync();
+        await open.Page.Keyboard.PressAsync("Control+A");
+        await open.Page.Keyboard.InsertTextAsync(code);
+        await open.Page.Keyboard.PressAsync("Control+Enter");
+    }
+
+    private static async Task RunInSecondCellAsync(OpenPage open, string code, string expected)
+    {
+        await Cell(open, 2, ".edit").DispatchEventAsync("click");
+        await EnterAsync(open, 2, code);
+        await Assertions.Expect(Cell(open, 2, ".outputs")).ToContainTextAsync(expected);
     }
 
     private static async Task EndARunawayCellAsync(OpenPage open)
     {
-        await open.Page.Locator("#cell-2 .edit").ClickAsync();
-        await open.Page.Locator("#cell-2 .cm-content").FillAsync("while (true) { }");
-        await open.Page.Locator("#cell-2 .run").ClickAsync();
-        await Assertions.Expect(open.Page.Locator("#cell-2 .state")).ToHaveTextAsync("Running");
+        await RunInSecondCellAsync(open, "display(\"it has begun\"); while (true) { }", "it has begun");
         await open.Page.GetByRole(AriaRole.Button, new() { Name = "Stop Cell 2", Exact = true }).ClickAsync();
-        await Assertions.Expect(open.Page.Locator("#cell-2 .state")).ToContainTextAsync("Stopped.");
-        await open.Page.Locator("#cell-2 .undo").ClickAsync();
+        await Assertions.Expect(Cell(open, 2, ".state")).ToContainTextAsync("Stopped.");
+        await RunInSecondCellAsync(open, "$\"back after {6 * 7}\"", "back after 42");
     }
 
-    private static async Task AssertSolvedAsync(OpenPage open)
+    private static async Task OfflineAsync(OpenPage open, Func<Task> afterAReload)
     {
-        await Assertions.Expect(open.Page.Locator("#cell-9 .state")).ToContainTextAsync("Took");
-        await Assertions.Expect(open.Page.Locator("#cell-9 .outputs")).ToContainTextAsync("Right in all");
+        await open.UntilAsync("async () => await caches.match(location.href) && await caches.match('/assets/editor.js') && await caches.match('/live/libraries.pack')");
+        await open.Page.Context.SetOfflineAsync(true);
+        try
+        {
+            await open.Page.ReloadAsync();
+            await open.ReadyAsync();
+            await Assertions.Expect(Cell(open, 2, "code")).ToContainTextAsync("back after");
+            await afterAReload();
+        }
+        finally
+        {
+            await open.Page.Context.SetOfflineAsync(false);
+        }
     }
 
-    private static async Task<string?> FocusedAsync(OpenPage open) =>
-        await open.Page.EvaluateAsync<string?>("document.activeElement.getAttribute('aria-label')");
+    private static async Task AssertProgressIsKeptAsync(OpenPage open, string exercise)
+    {
+        await RunInSecondCellAsync(open, $"$\"kept: {{ProgressFile.Here.Read().Solved.Contains(\"{exercise}\")}}\"", "kept: ");
+        Assert.Equal("kept: True", (await Cell(open, 2, ".outputs > *").First.TextContentAsync())!.Trim());
+    }
+
+    private static async Task AssertFitsAPhoneAsync(OpenPage open)
+    {
+        await open.ResizeAsync(PhoneWidth, 844);
+        await open.UntilAsync("width => document.documentElement.scrollWidth === width", PhoneWidth);
+        var complaints = await Axe.ComplaintsAsync(open, open.Page.Url);
+        Assert.True(complaints.Count == 0, string.Join('\n', complaints));
+    }
+
+    private static Task EndedAsync(OpenPage open, int cell) => Assertions.Expect(Cell(open, cell, ".run")).ToHaveTextAsync("Run");
+
+    private static async Task AssertSolvedAsync(OpenPage open, int cell)
+    {
+        await EndedAsync(open, cell);
+        Assert.StartsWith("Took", await Cell(open, cell, ".state").TextContentAsync(), StringComparison.Ordinal);
+        Assert.Contains("Solved", await Cell(open, cell, ".outputs").TextContentAsync(), StringComparison.Ordinal);
+    }
 }

@@ -36,11 +36,11 @@ public sealed class LiveEngine : IAsyncLifetime
         return await EnginePage.OpenAsync(context, _server!.Address);
     }
 
-    /// <summary>Opens the first chapter as <c>serve</c> brings it to readers.</summary>
-    internal async Task<OpenPage> OpenBookAsync()
+    /// <summary>Opens a chapter as <c>serve</c> brings it to readers.</summary>
+    internal async Task<OpenPage> OpenBookAsync(string chapter)
     {
         Chromium.Require();
-        return await (_book ??= new LiveBook(_folder["live"])).OpenAsync();
+        return await (_book ??= new LiveBook(_folder["live"])).OpenAsync(new() { ReducedMotion = ReducedMotion.Reduce }, chapter);
     }
 
     public async ValueTask DisposeAsync()

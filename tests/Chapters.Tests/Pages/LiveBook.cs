@@ -5,7 +5,7 @@ using Microsoft.Playwright;
 
 namespace Chapters.Tests.Pages;
 
-/// <summary>Two chapters with cells that run, served as <c>serve</c> does, and a browser to read it with.</summary>
+/// <summary>Two chapters with cells that run, or in a whole run all, served as <c>serve</c> does, and a browser to read it with.</summary>
 public sealed class LiveBook : IAsyncLifetime
 {
     private readonly TemporaryFolder _folder = new();
@@ -55,7 +55,8 @@ public sealed class LiveBook : IAsyncLifetime
 
     private async Task<OpenPage> ServeAsync()
     {
-        using var run = new ProgramRun("dotnet", [Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll"), "run", "--no-execute", "notebooks/00-start-here.ipynb", "notebooks/04-consistency-models.ipynb", "--live", _engine, "--output", _folder["book"]], Book.Root);
+        string[] notebooks = Sweep.IsWhole ? [] : ["notebooks/00-start-here.ipynb", "notebooks/04-consistency-models.ipynb"];
+        using var run = new ProgramRun("dotnet", [Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll"), "run", "--no-execute", .. notebooks, "--live", _engine, "--output", _folder["book"]], Book.Root);
         var (exitCode, output, error) = await run.EndAsync();
         Assert.True(exitCode == 0, output + error);
         _server = BookServer.Listen(FreePort());

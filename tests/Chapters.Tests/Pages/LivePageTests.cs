@@ -138,6 +138,46 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
     }
 
     [Fact]
+    public async Task Stop_BeforeTheEngineHasStarted_RunsNothing()
+    {
+        var open = await book.OpenAsync();
+
+        // Between the two clicks the page prepares for being offline; here that lasts until both are made.
+        await open.Page.Locator("#cell-3 .run").EvaluateAsync("""
+            run => new Promise(stopped => {
+              const register = async () => { if (run.textContent === "Stop") run.click(); stopped(); throw new Error("not allowed"); };
+              Object.defineProperty(navigator, "serviceWorker", { value: { addEventListener() {}, register } });
+              run.click();
+            })
+            """);
+        await RunAsync(open, 1);
+
+        Assert.Equal("Stopped", await open.Page.Locator("#cell-3 .state").TextContentAsync());
+    }
+
+    [Fact]
+    public async Task Progress_AfterAReload_GoesIntoTheNotebookUntilItIsForgotten()
+    {
+        var open = await book.OpenAsync();
+        await TypeAsync(open, 2, "solve 0.1 4.2");
+        await RunAsync(open, 2);
+
+        await open.Page.ReloadAsync();
+        await open.ReadyAsync();
+
+        await open.Page.Locator(".opener").ClickAsync();
+        Assert.Equal("Kept in this browser: 1 changed cell. Solved in the whole book: 2 exercises.", await open.Page.Locator("#work p").TextContentAsync());
+        var download = await open.Page.RunAndWaitForDownloadAsync(() => open.Page.GetByRole(AriaRole.Button, new() { Name = "Download as a notebook" }).ClickAsync());
+        Assert.Equal("> **Exercises that I have solved.** 0.1, 4.2", Fundamentals.Notebooks.Documents.NotebookDocument.Load(await download.PathAsync()).Cells[^1].Source);
+
+        await open.Page.GetByRole(AriaRole.Button, new() { Name = "Forget what is solved" }).ClickAsync();
+        await Assertions.Expect(open.Page.Locator("#work")).ToBeHiddenAsync();
+        await open.ReadyAsync();
+        await open.Page.Locator(".opener").ClickAsync();
+        await Assertions.Expect(open.Page.Locator("#work p")).ToHaveTextAsync("Kept in this browser: 1 changed cell.");
+    }
+
+    [Fact]
     public async Task Keyboard_Alone_EditsRunsAndLeavesACell()
     {
         var open = await book.OpenAsync();
@@ -219,6 +259,9 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
             await open.ReadyAsync();
             await RunAsync(open, 2);
             await Assertions.Expect(Output(open, 2)).ToHaveTextAsync("Cell 2: record Done;");
+            // The address that serve prints names no file.
+            await open.GoAsync(new Uri(new Uri(open.Page.Url), ".").AbsoluteUri);
+            Assert.NotEqual(0, await open.CountAsync("a[href='00-start-here.html']"));
         }
         finally
         {

@@ -156,6 +156,8 @@ const runTo = async (cell) => {
   if (root.dataset.live === "idle") {
     cell.say("Starting C#");
     await prepareOffline();
+    // A Stop until now has found no engine to end.
+    if (!cell.isWaiting) return;
     await engine.start();
     root.dataset.live = "running";
     // Only now, so that nothing else is loaded while the reader waits.

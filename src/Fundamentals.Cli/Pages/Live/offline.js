@@ -20,7 +20,7 @@ const answer = async (request) => {
   try {
     return await fetched(pages, request);
   } catch (error) {
-    return (await kept(pages, request)) ?? Promise.reject(error);
+    return (await kept(pages, request.url === scope ? "index.html" : request)) ?? Promise.reject(error);
   }
 };
 
