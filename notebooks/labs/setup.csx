@@ -3,9 +3,6 @@
 #r "../../artifacts/bin/Fundamentals.Labs/Npgsql.dll"
 #r "../../artifacts/bin/Fundamentals.Labs/StackExchange.Redis.dll"
 using Fundamentals.Labs;
-using Fundamentals.Labs.Networking;
-using Fundamentals.Labs.Servers;
-using Fundamentals.Labs.Systems;
 using Npgsql;
 using StackExchange.Redis;
 using Stopwatch = System.Diagnostics.Stopwatch;

@@ -11,7 +11,7 @@ public static class DotChart
 {
     private const int RowHeight = 30;
 
-    private const int LeastHeight = 300;
+    private const int MinHeight = 300;
 
     private static readonly string[] Symbols = ["circle", "square", "diamond", "triangle-up", "x", "star"];
 
@@ -53,7 +53,7 @@ public static class DotChart
         Trace[] traces = [.. labels ? [Spans(names, all)] : Array.Empty<Trace>(), .. all.Select((_, i) => Dots(names, all, i, axis))];
         var legend = labels ? Legend.HeightOf(traces, Legend.WidthBeside(names)) : 0;
         var layout = new Layout().With(
-            ("height", Math.Max(LeastHeight, 140 + legend + (names.Length * RowHeight))),
+            ("height", Math.Max(MinHeight, 140 + legend + (names.Length * RowHeight))),
             ("margin", Attributes.Of(("t", HouseStyle.TopMargin + legend))),
             ("xaxis", LineChart.Draw(axis, all.SelectMany(one => one.Values)).With(("zeroline", false))),
             ("yaxis", Attributes.Axis(thing, ("type", "category"), ("autorange", "reversed"), ("showgrid", true))),

@@ -7,10 +7,10 @@ public static class GridChart
 {
     private const int RowHeight = 36;
 
-    private const int LeastHeight = 300;
+    private const int MinHeight = 300;
 
     /// <summary>With more columns than this the cells are too narrow for words, and a legend has them.</summary>
-    private const int MostColumnsWithWords = 10;
+    private const int MaxColumnsWithWords = 10;
 
     // The third is vermilion, kept for what went wrong.
     private static readonly string[] Colors = [Palette.FaintGrey, Palette.ColorOf(0), Palette.ColorOf(4), Palette.ColorOf(1), Palette.ColorOf(2)];
@@ -41,12 +41,12 @@ public static class GridChart
         if (names.Length == 0)
             throw new ArgumentException("There is nothing to draw; give at least one column with a cell.", nameof(table));
 
-        var hasWords = all.Length <= MostColumnsWithWords;
+        var hasWords = all.Length <= MaxColumnsWithWords;
         Trace[] traces = [Cells(all, names, words), .. hasWords ? [] : words.Select((word, i) => Key(word, Colors[i + 1]))];
         var legend = hasWords ? 0 : Legend.HeightOf(traces.Skip(1));
         var groups = GroupsOf(all);
         var layout = new Layout().With(
-            ("height", Math.Max(LeastHeight, 130 + legend + (names.Length * RowHeight))),
+            ("height", Math.Max(MinHeight, 130 + legend + (names.Length * RowHeight))),
             ("margin", Attributes.Of(("t", HouseStyle.TopMargin + legend), ("b", 56))),
             ("xaxis", Attributes.Axis(
                 columns,

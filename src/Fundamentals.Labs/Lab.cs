@@ -1,8 +1,6 @@
 using System.Net;
 using System.Net.NetworkInformation;
 using System.Net.Sockets;
-using Fundamentals.Labs.Networking;
-using Fundamentals.Labs.Servers;
 
 namespace Fundamentals.Labs;
 

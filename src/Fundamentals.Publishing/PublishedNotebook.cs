@@ -16,7 +16,7 @@ internal sealed class PublishedNotebook(NotebookDocument before, NotebookDocumen
 
     private readonly Dictionary<string, FigurePicture> _earlier = before.Cells.SelectMany(cell => cell.Outputs).Select(BundleOf).OfType<MimeBundle>()
         .Select(FigurePicture.In).OfType<FigurePicture>()
-        .Where(picture => picture.DrawnBy == DrawnBy && picture.ByteCount <= Verification.MostPictureBytes)
+        .Where(picture => picture.DrawnBy == DrawnBy && picture.ByteCount <= Verification.MaxPictureBytes)
         .DistinctBy(picture => picture.FigureHash).ToDictionary(picture => picture.FigureHash, StringComparer.Ordinal);
 
     /// <summary>Gets how many pictures the notebook has.</summary>
@@ -78,7 +78,7 @@ internal sealed class PublishedNotebook(NotebookDocument before, NotebookDocumen
         if (!_earlier.TryGetValue(hash, out var picture))
         {
             var drawing = await artist.DrawAsync(figure, cancellationToken);
-            picture = new FigurePicture(Convert.ToBase64String(PalettePng.Fit(drawing, Verification.MostPictureBytes)), hash, DrawnBy, drawing.Width, drawing.Height);
+            picture = new FigurePicture(Convert.ToBase64String(PalettePng.Fit(drawing, Verification.MaxPictureBytes)), hash, DrawnBy, drawing.Width, drawing.Height);
             _earlier[hash] = picture;
             Drawn++;
         }

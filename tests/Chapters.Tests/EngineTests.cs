@@ -8,7 +8,7 @@ namespace Chapters.Tests;
 /// <summary>Every notebook, run from top to bottom by the engine.</summary>
 public sealed class EngineTests
 {
-    private const int MostLinesOfACell = 20;
+    private const int MaxLinesOfACell = 20;
 
     [Theory]
     [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
@@ -43,7 +43,7 @@ public sealed class EngineTests
     {
         var cells = NotebookDocument.Load(Book.PathOf(notebook)).Cells;
         Assert.Equal(cells.Length, cells.Select(cell => cell.Id).Where(id => id is not null).Distinct(StringComparer.Ordinal).Count());
-        Assert.All(cells.Where(cell => cell.Kind == CellKind.Code), cell => Assert.InRange(cell.Source.Split('\n').Length, 1, MostLinesOfACell));
+        Assert.All(cells.Where(cell => cell.Kind == CellKind.Code), cell => Assert.InRange(cell.Source.Split('\n').Length, 1, MaxLinesOfACell));
     }
 
     public static TheoryData<string, string> Exercises

@@ -33,9 +33,10 @@ public sealed class SimulationInCellsTests(SessionWithTheCourse course) : IClass
     {
         await ValueAsync(World);
         var started = new TaskCompletionSource();
-        var run = _session.RunAsync("Console.Write(\"on\"); sim.RunUntil(TimeSpan.FromDays(100_000));", 9, _ => started.TrySetResult());
+        using var interrupt = new CancellationTokenSource();
+        var run = _session.RunAsync("Console.Write(\"on\"); sim.RunUntil(TimeSpan.FromDays(100_000));", 9, _ => started.TrySetResult(), interrupt.Token);
         await started.Task.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
-        _session.Interrupt();
+        interrupt.Cancel();
         var result = await run.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
 
         Assert.Equal("Interrupted", result.Error!.Name);
@@ -92,9 +93,10 @@ public sealed class SimulationInCellsTests(SessionWithTheCourse course) : IClass
     {
         await ValueAsync("class Blocker : IStateMachine { public void Start(INode node) { Console.Write(\"on\"); new SemaphoreSlim(0).Wait(); } public void Receive(INode node, Message message) { } }");
         var started = new TaskCompletionSource();
-        var run = _session.RunAsync("var blocked = new Simulation(1); blocked.AddNode(\"a\", new Blocker()); blocked.RunUntilIdle();", 9, _ => started.TrySetResult());
+        using var interrupt = new CancellationTokenSource();
+        var run = _session.RunAsync("var blocked = new Simulation(1); blocked.AddNode(\"a\", new Blocker()); blocked.RunUntilIdle();", 9, _ => started.TrySetResult(), interrupt.Token);
         await started.Task.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
-        _session.Interrupt();
+        interrupt.Cancel();
         var result = await run.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
 
         Assert.Equal("Interrupted", result.Error!.Name);

@@ -27,7 +27,7 @@ public sealed class ExerciseTests : IDisposable
                     Thread.SpinWait(100);
                 return 0;
             },
-            _folder.Options with { Thread = new AnswerThread(() => units++, mostWork: 20, mostWaits: int.MaxValue) });
+            _folder.Options with { Thread = new AnswerThread(() => units++, maxWork: 20, maxWaits: int.MaxValue) });
         released.Set();
 
         Assert.Equal(20, units);
@@ -49,7 +49,7 @@ public sealed class ExerciseTests : IDisposable
             return (onRing ? 1 : nodes) / (nodes + 1.0);
         }
 
-        CheckStatus With(TimeSpan unit, int mostWork)
+        CheckStatus With(TimeSpan unit, int maxWork)
         {
             void Work()
             {
@@ -57,13 +57,13 @@ public sealed class ExerciseTests : IDisposable
                 Interlocked.Increment(ref units);
             }
 
-            return Chapter10.HowMuchMoves.Check(Right, _folder.Options with { Thread = new AnswerThread(Work, mostWork, mostWaits: int.MaxValue) }).Status;
+            return Chapter10.HowMuchMoves.Check(Right, _folder.Options with { Thread = new AnswerThread(Work, maxWork, maxWaits: int.MaxValue) }).Status;
         }
 
-        Assert.Equal(CheckStatus.Solved, With(TimeSpan.Zero, mostWork: 50));
-        Assert.Equal(CheckStatus.Solved, With(TimeSpan.FromMilliseconds(100), mostWork: 50));
-        Assert.Equal(CheckStatus.Wrong, With(TimeSpan.Zero, mostWork: 4));
-        Assert.Equal(CheckStatus.Wrong, With(TimeSpan.FromMilliseconds(100), mostWork: 4));
+        Assert.Equal(CheckStatus.Solved, With(TimeSpan.Zero, maxWork: 50));
+        Assert.Equal(CheckStatus.Solved, With(TimeSpan.FromMilliseconds(100), maxWork: 50));
+        Assert.Equal(CheckStatus.Wrong, With(TimeSpan.Zero, maxWork: 4));
+        Assert.Equal(CheckStatus.Wrong, With(TimeSpan.FromMilliseconds(100), maxWork: 4));
         Interlocked.Add(ref units, 5); // lets the last answer end
     }
 
@@ -87,7 +87,7 @@ public sealed class ExerciseTests : IDisposable
 
                 return 0;
             },
-            _folder.Options with { Thread = new AnswerThread(() => { }, mostWork: int.MaxValue, mostWaits: 20) });
+            _folder.Options with { Thread = new AnswerThread(() => { }, maxWork: int.MaxValue, maxWaits: 20) });
 
         Assert.StartsWith("Your function waits, and nothing comes that would end it.", result.Message);
         Assert.Equal(("no answer: stopped while it waited", "here I am"), (result.Got, result.Printed));

@@ -11,7 +11,7 @@ internal sealed class FrontierScale
 
     private static readonly double[] ShareSteps = [0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2];
 
-    private const int MostTicks = 8;
+    private const int MaxTicks = 8;
 
     private readonly Axis _axis;
     private readonly double _pixels;
@@ -46,7 +46,7 @@ internal sealed class FrontierScale
 
     private static double[] SharesFrom(double from)
     {
-        var step = ShareSteps.First(step => (1 - from) / step <= MostTicks);
+        var step = ShareSteps.First(step => (1 - from) / step <= MaxTicks);
         return [.. Enumerable.Range(0, (int)Math.Floor((1 - from) / step) + 1).Reverse().Select(i => Math.Round(1 - (i * step), 6))];
     }
 }

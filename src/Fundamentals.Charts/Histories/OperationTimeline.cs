@@ -15,20 +15,20 @@ public static class OperationTimeline
     /// <param name="verdict">What a checker found about it; by default nothing.</param>
     /// <param name="title">States what the picture shows; by default, the verdict.</param>
     /// <param name="bands">What to show behind the operations, such as partitions; <see cref="TimelineBand.Of"/> takes the faults of a run.</param>
-    /// <param name="mostOperations">
+    /// <param name="maxOperations">
     /// How many operations to draw at most; at least 1. Of a longer history those around the contradiction are drawn, or
     /// the first ones. Default: 60.
     /// </param>
     /// <exception cref="ArgumentException">There is no operation, or a band ends before it begins.</exception>
-    public static Picture Of(History history, Verdict? verdict = null, string? title = null, IReadOnlyList<TimelineBand>? bands = null, int mostOperations = 60)
+    public static Picture Of(History history, Verdict? verdict = null, string? title = null, IReadOnlyList<TimelineBand>? bands = null, int maxOperations = 60)
     {
         ArgumentNullException.ThrowIfNull(history);
-        ArgumentOutOfRangeException.ThrowIfLessThan(mostOperations, 1);
+        ArgumentOutOfRangeException.ThrowIfLessThan(maxOperations, 1);
         if (history.Operations.IsEmpty)
             throw new ArgumentException("There is no operation to draw; record at least one.", nameof(history));
         if (bands?.FirstOrDefault(band => band.To < band.From) is { } band)
             throw new ArgumentException($"The band '{band.Label}' ends at {band.To.TotalMilliseconds} ms, before it begins at {band.From.TotalMilliseconds} ms.", nameof(bands));
-        var window = TimelineWindow.Of(history, verdict, mostOperations);
+        var window = TimelineWindow.Of(history, verdict, maxOperations);
         title ??= TimelineText.TitleOf(history, verdict);
         var scale = new TimelineScale(window);
         var labels = new TimelineLabels(window, scale);

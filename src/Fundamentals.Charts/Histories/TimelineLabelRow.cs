@@ -5,13 +5,13 @@ namespace Fundamentals.Charts;
 internal sealed class TimelineLabelRow(IReadOnlyList<(double From, double To)> bars)
 {
     // A label that is pushed aside still reaches over the middle of its bar, by this share of its width.
-    private const double LeastReach = 0.15;
+    private const double MinReach = 0.15;
 
     private const double HalfLeader = 3;
 
     // What text may overhang: on the left the names of processes are lower, on the right is the margin.
-    private const double MostLeft = -HouseStyle.LeftMargin / 2.0;
-    private const double MostRight = TimelineLabels.PlotWidth + HouseStyle.RightMargin;
+    private const double Leftmost = -HouseStyle.LeftMargin / 2.0;
+    private const double Rightmost = TimelineLabels.PlotWidth + HouseStyle.RightMargin;
 
     // Sums of pixels may differ in their last digits where boxes touch.
     private const double Touch = 1e-6;
@@ -44,13 +44,13 @@ internal sealed class TimelineLabelRow(IReadOnlyList<(double From, double To)> b
     private double? CenterOf((double From, double To) bar, double width, int line, bool mayShift)
     {
         var (middle, half) = (MiddleOf(bar), width / 2);
-        var home = Math.Clamp(middle, MostLeft + half, Math.Max(MostLeft + half, MostRight - half));
+        var home = Math.Clamp(middle, Leftmost + half, Math.Max(Leftmost + half, Rightmost - half));
         if (!mayShift)
             return IsFree(line, home, half) ? home : null;
-        var most = Math.Max(width * (0.5 - LeastReach), ((bar.To - bar.From) / 2) - half);
+        var most = Math.Max(width * (0.5 - MinReach), ((bar.To - bar.From) / 2) - half);
         return Nearest(middle, _taken[line]
             .SelectMany(other => new[] { other.From - half, other.To + half })
-            .Where(center => Math.Abs(center - middle) <= most && center - half >= MostLeft && center + half <= MostRight && IsNearestTo(bar, center) && IsFree(line, center, half)));
+            .Where(center => Math.Abs(center - middle) <= most && center - half >= Leftmost && center + half <= Rightmost && IsNearestTo(bar, center) && IsFree(line, center, half)));
     }
 
     /// <summary>Where a line leads down from a label to its bar, between the labels below.</summary>

@@ -6,14 +6,14 @@ namespace Fundamentals.Charts;
 internal sealed class TimelineScale
 {
     private const double Room = 0.03;
-    private const double LeastShare = 0.006;
+    private const double MinShare = 0.006;
 
     public TimelineScale(TimelineWindow window)
     {
         var (start, end) = (window.Start.TotalMilliseconds, window.End.TotalMilliseconds);
         var span = Math.Max(end - start, 1e-3);
         (Left, Right) = (start - (Room * span), end + (2 * Room * span));
-        LeastWidth = LeastShare * span;
+        MinWidth = MinShare * span;
     }
 
     public double Left { get; }
@@ -21,7 +21,7 @@ internal sealed class TimelineScale
     public double Right { get; }
 
     /// <summary>Gets how wide a bar must be to be seen.</summary>
-    public double LeastWidth { get; }
+    public double MinWidth { get; }
 
     /// <summary>Finds where the bar of an operation ends; one without an end reaches to the right.</summary>
     public double EndOf(Operation operation) => operation.ReturnedAt?.TotalMilliseconds ?? Right;

@@ -7,7 +7,7 @@ namespace Fundamentals.Charts;
 internal static class TimelineText
 {
     private const int LongestValue = 14;
-    private const int MostDescribed = 40;
+    private const int MaxDescribed = 40;
 
     public static string TitleOf(History history, Verdict? verdict) => verdict switch
     {
@@ -39,17 +39,17 @@ internal static class TimelineText
         var reason = verdict is Violated violated ? $" Why: {violated.Reason}" : string.Empty;
         var order = window.Order.Length == 0 ? string.Empty : $" {(verdict is Violated ? "An order that gets furthest" : "A legal order")}: {List(window.Order)}.";
         var unit = window.HasTimes ? "ms" : "events";
-        var bars = string.Join("; ", window.Shown.Take(MostDescribed).Select(operation => $"{operation} ({Numbers.Plain(operation.InvokedAt.TotalMilliseconds)} to {(operation.ReturnedAt is { } end ? Numbers.Plain(end.TotalMilliseconds) : "the end")} {unit})"));
+        var bars = string.Join("; ", window.Shown.Take(MaxDescribed).Select(operation => $"{operation} ({Numbers.Plain(operation.InvokedAt.TotalMilliseconds)} to {(operation.ReturnedAt is { } end ? Numbers.Plain(end.TotalMilliseconds) : "the end")} {unit})"));
         var behind = bands.Count == 0 ? string.Empty : $" Behind them: {string.Join("; ", bands.Select(band => $"{band.Label} from {Numbers.Plain(band.From.TotalMilliseconds)} {(band.To == TimeSpan.MaxValue ? $"{unit} on" : $"to {Numbers.Plain(band.To.TotalMilliseconds)} {unit}")}"))}.";
-        var rest = window.Shown.Length > MostDescribed ? $"; and {window.Shown.Length - MostDescribed} more" : string.Empty;
+        var rest = window.Shown.Length > MaxDescribed ? $"; and {window.Shown.Length - MaxDescribed} more" : string.Empty;
         return $"Timeline of operations, a row for each of {window.Processes.Count} processes.{part}{reason}{order} Operations: {bars}{rest}.{behind}";
     }
 
     private static string List(IEnumerable<Operation> operations)
     {
         var all = operations.ToList();
-        var shown = string.Join(", ", all.Take(MostDescribed).Select((operation, i) => $"{i + 1} {operation}"));
-        return all.Count > MostDescribed ? $"{shown}, and {all.Count - MostDescribed} more" : shown;
+        var shown = string.Join(", ", all.Take(MaxDescribed).Select((operation, i) => $"{i + 1} {operation}"));
+        return all.Count > MaxDescribed ? $"{shown}, and {all.Count - MaxDescribed} more" : shown;
     }
 
     private static string Short(Operation operation) => $"{operation.Process}: {LabelOf(operation)}";

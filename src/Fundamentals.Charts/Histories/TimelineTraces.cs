@@ -7,7 +7,7 @@ namespace Fundamentals.Charts;
 internal sealed class TimelineTraces(TimelineWindow window, TimelineScale scale, TimelineLabels labels)
 {
     // With more operations than this, the numbers of the order would lie on each other.
-    private const int MostNumbers = 48;
+    private const int MaxNumbers = 48;
 
     // Of a row with one line of labels.
     private const double BarHeight = 0.34;
@@ -37,7 +37,7 @@ internal sealed class TimelineTraces(TimelineWindow window, TimelineScale scale,
         if (window.Order.Length > 0 && LinearizationPoints.Of(window.Order, scale.Right) is { } points)
         {
             yield return Points(points);
-            if (points.Length <= MostNumbers)
+            if (points.Length <= MaxNumbers)
                 yield return NumbersOf(points);
         }
 
@@ -52,7 +52,7 @@ internal sealed class TimelineTraces(TimelineWindow window, TimelineScale scale,
         ("orientation", "h"),
         ("y", operations.Select(RowOf).ToArray()),
         ("base", operations.Select(operation => operation.InvokedAt.TotalMilliseconds).ToArray()),
-        ("x", operations.Select(operation => Math.Max(scale.EndOf(operation) - operation.InvokedAt.TotalMilliseconds, scale.LeastWidth)).ToArray()),
+        ("x", operations.Select(operation => Math.Max(scale.EndOf(operation) - operation.InvokedAt.TotalMilliseconds, scale.MinWidth)).ToArray()),
         ("width", labels.Share(BarHeight)),
         ("marker", Attributes.Of(("color", color), ("line", Attributes.Of(("color", Palette.Paper), ("width", 1))))),
         ("hovertext", operations.Select(Hover).ToArray()),

@@ -7,7 +7,7 @@ namespace Fundamentals.Charts;
 internal static class LoadBars
 {
     /// <summary>With more nodes than this there is no room for a count above each bar.</summary>
-    private const int MostCountsShown = 12;
+    private const int MaxCountsShown = 12;
 
     /// <summary>What the axis goes beyond the highest bar, so that its label has room.</summary>
     public const double Headroom = 1.12;
@@ -56,7 +56,7 @@ internal static class LoadBars
 
     /// <summary>What the line means, and the count of each bar: above the line where this would run through it.</summary>
     public static DynamicObj.DynamicObj[] Labels(KeyLoad load, ExpectedLoad expected, double top) =>
-        [LineLabel(expected), .. load.Nodes.Count <= MostCountsShown ? load.Nodes.Select((node, i) => CountLabel(node.Keys, expected.PerNode[i], i, top)) : []];
+        [LineLabel(expected), .. load.Nodes.Count <= MaxCountsShown ? load.Nodes.Select((node, i) => CountLabel(node.Keys, expected.PerNode[i], i, top)) : []];
 
     private static DynamicObj.DynamicObj Line(string reference, double from, double to, double at) => Attributes.Of(
         ("type", "line"),

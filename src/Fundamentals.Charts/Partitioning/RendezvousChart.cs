@@ -10,10 +10,10 @@ namespace Fundamentals.Charts;
 public static class RendezvousChart
 {
     /// <summary>The most keys drawn; of more, the first are.</summary>
-    public const int MostKeys = 20;
+    public const int MaxKeys = 20;
 
     /// <summary>With more nodes than this the cells are too narrow for numbers.</summary>
-    private const int MostNodesWithNumbers = 12;
+    private const int MaxNodesWithNumbers = 12;
 
     /// <summary>Draws the table.</summary>
     /// <param name="partitioner">A partitioner with at least one node.</param>
@@ -27,7 +27,7 @@ public static class RendezvousChart
         ArgumentNullException.ThrowIfNull(keys);
         if (partitioner.Nodes.Count == 0)
             throw new ArgumentException("The partitioner has no nodes, so nobody draws; add one first.", nameof(partitioner));
-        var drawn = keys.Take(MostKeys).ToList();
+        var drawn = keys.Take(MaxKeys).ToList();
         if (drawn.Count == 0)
             throw new ArgumentException("There are no keys to draw for; give at least one.", nameof(keys));
         if (drawn.Distinct(StringComparer.Ordinal).Count() < drawn.Count)
@@ -57,7 +57,7 @@ public static class RendezvousChart
         ("xaxis", Attributes.Axis("node", ("type", "category"), ("side", "top"), ("showgrid", false), ("showline", false), ("ticks", string.Empty))),
         ("yaxis", Attributes.Axis("key", ("type", "category"), ("autorange", "reversed"), ("showgrid", false))),
         ("shapes", rows.Select((row, y) => WinnerBox(row, y, colors)).ToArray()),
-        ("annotations", rows.Where(row => row.Scores.Count <= MostNodesWithNumbers)
+        ("annotations", rows.Where(row => row.Scores.Count <= MaxNodesWithNumbers)
             .SelectMany((row, y) => row.Scores.Select((score, x) => ScoreText(row, score, x, y, colors))).ToArray()));
 
     private static DynamicObj.DynamicObj WinnerBox(Row row, int y, NodeColors colors)

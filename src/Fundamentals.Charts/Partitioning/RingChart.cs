@@ -10,12 +10,12 @@ namespace Fundamentals.Charts;
 public static class RingChart
 {
     /// <summary>The most keys drawn; of more, the first are.</summary>
-    public const int MostKeys = 500;
+    public const int MaxKeys = 500;
 
     /// <summary>Above this many points they are left out: the band alone is readable.</summary>
-    private const int MostPointsDrawn = 60;
+    private const int MaxPointsDrawn = 60;
 
-    private const int MostPointsNamed = 12;
+    private const int MaxPointsNamed = 12;
 
     /// <summary>Draws a ring.</summary>
     /// <param name="ring">A ring with at least one node.</param>
@@ -30,9 +30,9 @@ public static class RingChart
             throw new ArgumentException("The ring has no nodes, so there is nothing to draw; add one first.", nameof(ring));
         colors ??= NodeColors.Of(ring.Nodes);
         var all = keys?.ToList() ?? [];
-        var drawn = all.Take(MostKeys).Select(key => RingKey.Of(ring, key)).ToList();
+        var drawn = all.Take(MaxKeys).Select(key => RingKey.Of(ring, key)).ToList();
         var traces = Bands(ring, colors).Concat(RingLabels.Draw(Labels(ring, drawn))).ToList();
-        if (ring.Points.Count <= MostPointsDrawn)
+        if (ring.Points.Count <= MaxPointsDrawn)
             traces.Add(Points(ring, colors));
         if (drawn.Count > 0)
             traces.AddRange(RingKeys.Draw(drawn, colors));
@@ -63,7 +63,7 @@ public static class RingChart
 
     private static IReadOnlyList<RingLabel> Labels(ConsistentHashRing ring, IReadOnlyList<RingKey> keys)
     {
-        var points = ring.Points.Count <= MostPointsNamed ? ring.Points : [];
+        var points = ring.Points.Count <= MaxPointsNamed ? ring.Points : [];
         return [.. RingLayout.Quarters, .. points.Select(p => new RingLabel(RingLabelKind.Point, RingArcs.AngleOf(p.Position), p.Node)), .. RingKeys.Labels(keys)];
     }
 
@@ -79,7 +79,7 @@ public static class RingChart
             ("r", ring.Points.Select(_ => RingSize.Middle).ToArray()),
             ("cliponaxis", false),
             ("marker", Attributes.Of(
-                ("size", ring.Points.Count <= MostPointsNamed ? 14 : 9),
+                ("size", ring.Points.Count <= MaxPointsNamed ? 14 : 9),
                 ("color", ring.Points.Select(p => colors[p.Node]).ToArray()),
                 ("line", Attributes.Of(("color", Palette.Ink), ("width", 1.5))))),
             ("hoverinfo", "text"),

@@ -29,7 +29,7 @@ internal static class RingLabelPlaces
 
     private const double Turn = 2.5;
 
-    private const double MostTurn = 40;
+    private const double MaxTurn = 40;
 
     /// <summary>A row further out is as bad as so many degrees to the side.</summary>
     private const double RowInDegrees = 9;
@@ -38,7 +38,7 @@ internal static class RingLabelPlaces
     private static readonly (double Turn, int Row)[] Candidates =
     [..
         from row in Enumerable.Range(0, Rows)
-        from step in Enumerable.Range(0, (int)(MostTurn / Turn) + 1)
+        from step in Enumerable.Range(0, (int)(MaxTurn / Turn) + 1)
         from sign in step == 0 ? new[] { 1 } : [1, -1]
         let turn = sign * step * Turn
         orderby Math.Abs(turn) + (row * RowInDegrees)

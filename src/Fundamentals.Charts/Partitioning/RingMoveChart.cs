@@ -12,7 +12,7 @@ public static class RingMoveChart
     private const double Faint = 0.22;
 
     /// <summary>With more ranges than this the bands are readable, and names beside them are not.</summary>
-    private const int MostRangesNamed = 8;
+    private const int MaxRangesNamed = 8;
 
     /// <summary>Draws the change.</summary>
     /// <param name="before">The ring before it, with at least one node.</param>
@@ -30,7 +30,7 @@ public static class RingMoveChart
         var nodes = before.Nodes.Union(after.Nodes, StringComparer.Ordinal).ToList();
         colors ??= NodeColors.Of(nodes);
 
-        IEnumerable<RingLabel> names = moves.Count <= MostRangesNamed ? moves.Select(NameOf) : [];
+        IEnumerable<RingLabel> names = moves.Count <= MaxRangesNamed ? moves.Select(NameOf) : [];
         Trace[] traces =
         [
             .. Band("before", before, RingSize.BeforeInner, RingSize.BeforeOuter, nodes, colors, RingMoveText.Of(moves, move => move.From)),

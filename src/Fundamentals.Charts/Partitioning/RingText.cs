@@ -33,8 +33,8 @@ internal static class RingText
         var load = KeyLoad.Of(ring, keys);
         text.Append($" Of {Numbers.Of(keys.Count, "key")}, ")
             .AppendJoin(", ", load.Nodes.Select(node => $"{node.Node} owns {Numbers.Count(node.Keys)}")).Append('.');
-        if (keys.Count > RingChart.MostKeys)
-            text.Append($" The first {RingChart.MostKeys} are drawn.");
+        if (keys.Count > RingChart.MaxKeys)
+            text.Append($" The first {RingChart.MaxKeys} are drawn.");
         return text.ToString();
     }
 

@@ -11,9 +11,9 @@ internal static class RingWays
     /// <summary>How far apart the points of a bent line may be, in degrees, to look round.</summary>
     private const double Step = 3;
 
-    private const double MostBetweenLanes = 0.065;
+    private const double MaxBetweenLanes = 0.065;
 
-    private const double MostBetweenHeads = 2.6;
+    private const double MaxBetweenHeads = 2.6;
 
     /// <summary>The arrows to one point end within so many degrees of it.</summary>
     private const double Fan = 18;
@@ -23,8 +23,8 @@ internal static class RingWays
         foreach (var group in keys.GroupBy(key => key.OwnerAngle))
         {
             var nested = group.OrderBy(key => key.Turn).ToList();
-            var betweenLanes = Math.Min(MostBetweenLanes, (RingSize.OuterWay - RingSize.InnerWay) / nested.Count);
-            var betweenHeads = Math.Min(MostBetweenHeads, Fan / nested.Count);
+            var betweenLanes = Math.Min(MaxBetweenLanes, (RingSize.OuterWay - RingSize.InnerWay) / nested.Count);
+            var betweenHeads = Math.Min(MaxBetweenHeads, Fan / nested.Count);
             for (var i = 0; i < nested.Count; i++)
             {
                 var turn = Math.Max(0, nested[i].Turn - ((nested.Count - 1 - i) * betweenHeads));

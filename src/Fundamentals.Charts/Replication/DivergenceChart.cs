@@ -7,7 +7,7 @@ namespace Fundamentals.Charts;
 public static class DivergenceChart
 {
     // More cells than this have no room for their numbers; colour and hover text have to do.
-    private const int MostNumbers = 24;
+    private const int MaxNumbers = 24;
 
     /// <summary>Draws samples.</summary>
     /// <param name="samples">At least one. A replica is taken to stay as it is until the next time at which anything was sampled.</param>
@@ -67,7 +67,7 @@ public static class DivergenceChart
             ("hovertext", replicas.Select(replica => times.Select((time, i) => At(replica, time) is { } behind
                 ? $"{PlotlyText.Literal(replica)}, {clock.Text(time)} to {clock.Text(edges[i + 1])}:<br>{Numbers.Plain(behind)} {PlotlyText.Literal(unit)} behind"
                 : string.Empty).ToArray()).ToArray()));
-        return times.Length <= MostNumbers ? cells.With(("texttemplate", "%{z}")) : cells;
+        return times.Length <= MaxNumbers ? cells.With(("texttemplate", "%{z}")) : cells;
     }
 
     private static Layout LayoutOf(string[] replicas, string rows, TimeSpan[] edges, IReadOnlyList<FaultSpan> faults, ChartClock clock) => new Layout().With(

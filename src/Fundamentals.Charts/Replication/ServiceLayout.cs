@@ -9,7 +9,7 @@ internal static class ServiceLayout
 
     // In pixels.
     private const int RowHeight = 150;
-    private const int LeastGap = 20;
+    private const int MinGap = 20;
     private const int LineHeight = 17;
     private const int BottomMargin = 56;
     private const double LetterWidth = 6.4;
@@ -20,7 +20,7 @@ internal static class ServiceLayout
         var names = Names(faults, clock, end);
 
         // As much without faults as with one, so that a slider can compare both.
-        var gap = LeastGap + ((names.Select(name => name.Row).DefaultIfEmpty(0).Max() + 1) * LineHeight);
+        var gap = MinGap + ((names.Select(name => name.Row).DefaultIfEmpty(0).Max() + 1) * LineHeight);
         double height = (2 * RowHeight) + gap;
         var top = HouseStyle.TopMargin + 10 + (legendRows * Legend.RowHeight);
         var worst = staleness.Of(services.Max(service => service.Worst));
@@ -71,8 +71,8 @@ internal static class ServiceLayout
     /// <summary>Names go below each other where they would overlap; beyond so many rows the text alternative has to do.</summary>
     private static List<(FaultSpan Span, double At, int Row)> Names(IReadOnlyList<FaultSpan> faults, ChartClock clock, double end)
     {
-        const int mostRows = 3;
-        var ends = new double[mostRows];
+        const int maxRows = 3;
+        var ends = new double[maxRows];
         var names = new List<(FaultSpan Span, double At, int Row)>();
         foreach (var span in faults)
         {

@@ -6,7 +6,7 @@ namespace Fundamentals.Charts;
 internal sealed record ServiceWindow(TimeSpan From, TimeSpan To, int Answered, int Refused, int InDoubt, IReadOnlyList<TimeSpan> Staleness)
 {
     // So many windows are as fine as the paper shows; with fewer requests in each, shares would jump about by chance.
-    private const int MostWindows = 40;
+    private const int MaxWindows = 40;
     private const int FewRequests = 10;
 
     public TimeSpan Middle => (From + To) / 2;
@@ -48,7 +48,7 @@ internal sealed record ServiceWindow(TimeSpan From, TimeSpan To, int Answered, i
         var least = histories.Max(history =>
         {
             var last = history.Operations.Max(operation => operation.InvokedAt).TotalMilliseconds;
-            return last / Math.Clamp(history.Operations.Length / FewRequests, 1, MostWindows);
+            return last / Math.Clamp(history.Operations.Length / FewRequests, 1, MaxWindows);
         });
         if (least <= 0)
             return TimeSpan.FromMilliseconds(1);

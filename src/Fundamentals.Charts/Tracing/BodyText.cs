@@ -3,12 +3,12 @@ namespace Fundamentals.Charts;
 /// <summary>Bodies of messages in few letters.</summary>
 internal static class BodyText
 {
-    private const int MostLetters = 26;
+    private const int MaxLetters = 26;
 
     /// <summary>Writes a record as a call of its constructor, without the names; whatever else as it says itself.</summary>
     public static string Short(object body) => Cut(Call(body.ToString() ?? string.Empty));
 
-    public static string Cut(string text) => text.Length <= MostLetters ? text : string.Concat(text.AsSpan(0, MostLetters - 1), "…");
+    public static string Cut(string text) => text.Length <= MaxLetters ? text : string.Concat(text.AsSpan(0, MaxLetters - 1), "…");
 
     private static string Call(string text)
     {

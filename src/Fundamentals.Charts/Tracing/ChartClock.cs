@@ -3,9 +3,9 @@ namespace Fundamentals.Charts;
 /// <summary>Times in the unit that suits what a picture spans: milliseconds, or seconds if it is more than ten.</summary>
 internal sealed class ChartClock(TimeSpan span)
 {
-    private const int MostMilliseconds = 10_000;
+    private const int MaxMilliseconds = 10_000;
 
-    public bool InSeconds { get; } = span.TotalMilliseconds > MostMilliseconds;
+    public bool InSeconds { get; } = span.TotalMilliseconds > MaxMilliseconds;
 
     public string Unit => InSeconds ? "s" : "ms";
 

@@ -11,7 +11,7 @@ public static class DashboardChart
     private const int RowHeight = 92;
     private const int Gap = 34;
     private const int BottomMargin = 56;
-    private const int LeastHeight = 300;
+    private const int MinHeight = 300;
 
     private static readonly string[] Dashes = ["solid", "dash", "dot", "dashdot", "longdash"];
 
@@ -79,7 +79,7 @@ public static class DashboardChart
         double height = (panels.Count * (RowHeight + Gap)) - Gap;
         double Bottom(int row) => (panels.Count - 1 - row) * (RowHeight + Gap) / height;
         var layout = new Layout().With(
-            ("height", Math.Max(LeastHeight, top + height + BottomMargin)),
+            ("height", Math.Max(MinHeight, top + height + BottomMargin)),
             ("margin", Attributes.Of(("t", top), ("b", BottomMargin))),
             ("hovermode", "closest"),
             ("xaxis", Attributes.Axis(time.Title, ("anchor", panels.Count == 1 ? "y" : $"y{panels.Count}"), ("rangemode", "tozero"))),

@@ -9,7 +9,7 @@ namespace Fundamentals.Charts;
 /// </summary>
 public static class LatencyChart
 {
-    private const int MostPoints = 240;
+    private const int MaxPoints = 240;
 
     // Where percentiles are marked; the last ones only as far as there are durations beyond them.
     private static readonly double[] Marked = [0.5, 0.99, 0.999];
@@ -77,9 +77,9 @@ public static class LatencyChart
     private static Plotly.NET.Trace Curve(string name, DurationSummary summary, int index, ChartClock clock)
     {
         var count = summary.Count;
-        var ranks = count <= MostPoints
+        var ranks = count <= MaxPoints
             ? Enumerable.Range(0, count)
-            : Enumerable.Range(0, MostPoints).Select(i => (int)(count * (1 - Math.Pow(count, -(double)i / (MostPoints - 1))))).Append(count - 1).Select(rank => Math.Min(rank, count - 1)).Distinct();
+            : Enumerable.Range(0, MaxPoints).Select(i => (int)(count * (1 - Math.Pow(count, -(double)i / (MaxPoints - 1))))).Append(count - 1).Select(rank => Math.Min(rank, count - 1)).Distinct();
         int[] chosen = [.. ranks];
         return new Plotly.NET.Trace("scatter").With(
             ("name", $"{PlotlyText.Literal(name)}{(MarkedOf(summary).Contains(0.99) ? $", p99 {clock.Rough(summary.Percentile(0.99))}" : "")}"),

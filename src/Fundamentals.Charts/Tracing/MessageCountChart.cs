@@ -18,7 +18,7 @@ public enum MessageGrouping
 public static class MessageCountChart
 {
     /// <summary>The most bars that are drawn; the others are added up in one.</summary>
-    public const int MostBars = 20;
+    public const int MaxBars = 20;
 
     /// <summary>Draws the counts.</summary>
     /// <param name="trace">The trace.</param>
@@ -59,22 +59,22 @@ public static class MessageCountChart
 
     private static IReadOnlyList<MessageCount> Limited(IReadOnlyList<MessageCount> counts)
     {
-        if (counts.Count <= MostBars)
+        if (counts.Count <= MaxBars)
             return counts;
-        var rest = counts.Skip(MostBars - 1).ToList();
-        return [.. counts.Take(MostBars - 1), new MessageCount($"{Numbers.Count(rest.Count)} others", rest.Sum(c => c.Sent), rest.Sum(c => c.Copied), rest.Sum(c => c.Delivered), rest.Sum(c => c.Dropped))];
+        var rest = counts.Skip(MaxBars - 1).ToList();
+        return [.. counts.Take(MaxBars - 1), new MessageCount($"{Numbers.Count(rest.Count)} others", rest.Sum(c => c.Sent), rest.Sum(c => c.Copied), rest.Sum(c => c.Delivered), rest.Sum(c => c.Dropped))];
     }
 
     private static Plotly.NET.Trace Bars(string name, string color, Func<MessageCount, int> of, IReadOnlyList<MessageCount> counts, int widest)
     {
-        const double leastRoom = 0.05;
+        const double minRoom = 0.05;
         return new Plotly.NET.Trace("bar").With(
             ("name", name),
             ("orientation", "h"),
             ("y", counts.Select(count => PlotlyText.Literal(count.Name)).ToArray()),
             ("x", counts.Select(of).ToArray()),
             ("marker", Attributes.Of(("color", color))),
-            ("text", counts.Select(count => of(count) >= leastRoom * widest ? Numbers.Count(of(count)) : string.Empty).ToArray()),
+            ("text", counts.Select(count => of(count) >= minRoom * widest ? Numbers.Count(of(count)) : string.Empty).ToArray()),
             ("textposition", "inside"),
             ("insidetextanchor", "middle"),
             ("textangle", 0),

@@ -36,7 +36,7 @@ public static class SpaceTimeChart
     /// <exception cref="ArgumentException">There is nothing to draw, there are too many steps, or the options name somebody who does not exist.</exception>
     public static Picture Steps(Trace trace, string? title = null, SpaceTimeOptions? options = null)
     {
-        const int mostSteps = 40;
+        const int maxSteps = 40;
         options ??= new SpaceTimeOptions();
         var scene = SceneOf(trace, options);
         var scale = new SpaceTimeScale(scene);
@@ -45,8 +45,8 @@ public static class SpaceTimeChart
             trace.Events.Where(happened => happened.Message is { } message ? drawn.Contains(message.Id) : happened.Node.Length == 0 || scene.Lines.Contains(happened.Node)),
             scale,
             options.Label ?? BodyText.Short);
-        if (steps.Count is 0 or > mostSteps)
-            throw new ArgumentException($"The trace has {steps.Count} steps, and a slider shows 1 to {mostSteps}; pick a part, such as with trace.Between or trace.Of.", nameof(trace));
+        if (steps.Count is 0 or > maxSteps)
+            throw new ArgumentException($"The trace has {steps.Count} steps, and a slider shows 1 to {maxSteps}; pick a part, such as with trace.Between or trace.Of.", nameof(trace));
         return SliderChart.Of(
             title ?? SpaceTimeText.Finding(scene),
             "event",
@@ -56,8 +56,8 @@ public static class SpaceTimeChart
     private static SpaceTimeScene SceneOf(Trace trace, SpaceTimeOptions options)
     {
         ArgumentNullException.ThrowIfNull(trace);
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.MostMessages, 1, nameof(options));
-        ArgumentOutOfRangeException.ThrowIfLessThan(options.MostLines, 1, nameof(options));
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.MaxMessages, 1, nameof(options));
+        ArgumentOutOfRangeException.ThrowIfLessThan(options.MaxLines, 1, nameof(options));
         Traceable.Require(trace);
         var scene = SpaceTimeScene.Of(trace, options);
         if (scene.Lines.Count == 0)

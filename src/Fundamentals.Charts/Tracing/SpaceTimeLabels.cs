@@ -15,7 +15,7 @@ internal static class SpaceTimeLabels
     private const int FewMessages = 8;
 
     // With labels at fewer of the messages than this, it would be hard to tell whose they are; the hover text has to do.
-    private const double LeastShare = 0.6;
+    private const double MinShare = 0.6;
 
     public static DynamicObj.DynamicObj[] Of(SpaceTimeScene scene, SpaceTimeScale scale, IReadOnlyList<Arrow> arrows, IReadOnlyList<FaultBand> bands, EventStamps stamps, Func<object, string> labelOf)
     {
@@ -42,7 +42,7 @@ internal static class SpaceTimeLabels
         // In a short story each message counts: rather than none, its label may have another arrow behind it.
         if (arrows.Count <= FewMessages)
             withoutRoom.ForEach(arrow => PlaceBeside(arrow, arrowsBehind: 1));
-        return labels.Count - others >= LeastShare * arrows.Count ? [.. labels] : [.. labels.Take(others)];
+        return labels.Count - others >= MinShare * arrows.Count ? [.. labels] : [.. labels.Take(others)];
 
         bool PlaceBeside(Arrow arrow, int arrowsBehind) =>
             Place(labelOf(arrow.Flight.Message.Body), text => BesideArrow(arrow, scale, text), Palette.Ink, isBold: false, arrowsBehind);

@@ -12,10 +12,10 @@ public sealed record SpaceTimeOptions
     public IReadOnlyList<string>? Lines { get; init; }
 
     /// <summary>Gets how many messages to draw at most, the first ones; the picture says if there are more. At least 1. Default: 200.</summary>
-    public int MostMessages { get; init; } = 200;
+    public int MaxMessages { get; init; } = 200;
 
     /// <summary>Gets how many lines to draw at most, the first ones; the picture says if there are more. At least 1. Default: 16.</summary>
-    public int MostLines { get; init; } = 16;
+    public int MaxLines { get; init; } = 16;
 
     /// <summary>
     /// Gets how a message's body is written beside its arrow. Default: null, a record as <c>Write(x, 1)</c> and anything

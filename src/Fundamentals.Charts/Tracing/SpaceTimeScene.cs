@@ -56,9 +56,9 @@ internal sealed class SpaceTimeScene
     {
         var all = Tracing.Flights.Of(trace);
         var names = LinesOf(trace, all, options);
-        string[] lines = [.. names.Take(options.MostLines)];
+        string[] lines = [.. names.Take(options.MaxLines)];
         var among = all.Where(flight => lines.Contains(flight.Message.From) && lines.Contains(flight.Message.To)).ToList();
-        var flights = among.Take(options.MostMessages).ToList();
+        var flights = among.Take(options.MaxMessages).ToList();
         var events = trace.Events.AsEnumerable();
         if (flights.Count < among.Count)
             events = events.Where(happened => happened.At < among[flights.Count].Sent.At);

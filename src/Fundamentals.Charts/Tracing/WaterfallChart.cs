@@ -12,10 +12,10 @@ public static class WaterfallChart
 {
     private const int RowHeight = 28;
 
-    private const int LeastHeight = 300;
+    private const int MinHeight = 300;
 
     /// <summary>What a bar takes of the width at least, so that a short span is seen.</summary>
-    private const double LeastShare = 0.006;
+    private const double MinShare = 0.006;
 
     /// <summary>Draws one trace.</summary>
     /// <param name="spans">The spans, in any order. One whose parent is not among them stands at the top.</param>
@@ -32,11 +32,11 @@ public static class WaterfallChart
         var clock = new ChartClock(end - start);
         Row[] rows = [.. RowsOf(all).Select((row, i) => new Row(row.Span, row.Depth, i, row.Span.StartTimeUtc - start))];
         var colors = NodeColors.Of(rows.Select(row => row.Who));
-        Trace[] traces = [.. rows.GroupBy(row => row.Who).Select(who => Bars(who.Key, [.. who], colors, clock, (end - start) * LeastShare))];
+        Trace[] traces = [.. rows.GroupBy(row => row.Who).Select(who => Bars(who.Key, [.. who], colors, clock, (end - start) * MinShare))];
         var legend = Legend.HeightOf(traces);
         title ??= $"{rows[0].Span.DisplayName} takes {clock.Rough(end - start)}, in {Numbers.Of(all.Length, "span")}";
         var layout = new Layout().With(
-            ("height", Math.Max(LeastHeight, HouseStyle.TopMargin + legend + 60 + (rows.Length * RowHeight))),
+            ("height", Math.Max(MinHeight, HouseStyle.TopMargin + legend + 60 + (rows.Length * RowHeight))),
             ("margin", Attributes.Of(("t", HouseStyle.TopMargin + legend))),
             ("barmode", "overlay"),
             ("hovermode", "closest"),

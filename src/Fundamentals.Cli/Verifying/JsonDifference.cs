@@ -7,7 +7,7 @@ namespace Fundamentals.Cli.Verifying;
 /// <summary>Where two JSON values differ first, in the order of names and elements. Numbers are compared by value.</summary>
 internal static class JsonDifference
 {
-    private const int MostShown = 80;
+    private const int MaxShown = 80;
 
     private static readonly JsonSerializerOptions Readable = new() { Encoder = JavaScriptEncoder.UnsafeRelaxedJsonEscaping };
 
@@ -46,6 +46,6 @@ internal static class JsonDifference
     private static string Shown(JsonNode? node)
     {
         var text = node?.ToJsonString(Readable) ?? "nothing";
-        return text.Length <= MostShown ? text : text[..MostShown] + "…";
+        return text.Length <= MaxShown ? text : text[..MaxShown] + "…";
     }
 }

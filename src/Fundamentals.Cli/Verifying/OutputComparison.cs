@@ -69,7 +69,7 @@ internal static class OutputComparison
     {
         null => ", image/png, does not say which figure it shows.",
         var picture when picture.FigureHash != FigurePicture.HashOf(figure) => ", image/png, was drawn from another figure than the one in the file.",
-        { ByteCount: > Verification.MostPictureBytes and var bytes } => $", image/png, takes {bytes:N0} bytes, more than {Verification.MostPictureBytes:N0}.",
+        { ByteCount: > Verification.MaxPictureBytes and var bytes } => $", image/png, takes {bytes:N0} bytes, more than {Verification.MaxPictureBytes:N0}.",
         _ => null,
     };
 

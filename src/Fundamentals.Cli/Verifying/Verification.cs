@@ -8,10 +8,10 @@ namespace Fundamentals.Cli.Verifying;
 internal static class Verification
 {
     /// <summary>The most bytes that a notebook's file may take: GitHub shows larger ones slowly or not at all.</summary>
-    public const int MostBytes = 2_000_000;
+    public const int MaxBytes = 2_000_000;
 
     /// <summary>The most bytes that a picture may take as a file.</summary>
-    public const int MostPictureBytes = 150_000;
+    public const int MaxPictureBytes = 150_000;
 
     /// <summary>What to type to have a notebook's outputs made anew.</summary>
     public const string PublishPrefix = "dotnet run --project src/Fundamentals.Publishing -c Release --";
@@ -26,8 +26,8 @@ internal static class Verification
             return [new Finding(execution.Name, "the file", $"it is committed without outputs. To execute it: {PublishPrefix} {execution.Name}")];
         var findings = new List<Finding>();
         var size = new FileInfo(execution.Document.Path).Length;
-        if (size > MostBytes)
-            findings.Add(new Finding(execution.Name, "the file", $"it takes {size:N0} bytes, more than {MostBytes:N0}. Its largest outputs are those with figures; draw fewer points or steps."));
+        if (size > MaxBytes)
+            findings.Add(new Finding(execution.Name, "the file", $"it takes {size:N0} bytes, more than {MaxBytes:N0}. Its largest outputs are those with figures; draw fewer points or steps."));
         foreach (var ((cell, number), (executed, _)) in committed.Zip(Numbered(execution.Executed!)))
         {
             if ((CountProblem(cell, number) ?? OutputComparison.FirstDifference(cell, executed)) is { } problem)

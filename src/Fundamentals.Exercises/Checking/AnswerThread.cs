@@ -12,9 +12,9 @@ namespace Fundamentals.Exercises.Checking;
 /// got done itself it knows what the answer could have done.
 /// </remarks>
 /// <param name="work">Does one unit of work.</param>
-/// <param name="mostWork">How many units an answer is given for one case.</param>
-/// <param name="mostWaits">How often an answer may be found waiting in one case, some 5 ms apart.</param>
-internal sealed class AnswerThread(Action work, int mostWork, int mostWaits)
+/// <param name="maxWork">How many units an answer is given for one case.</param>
+/// <param name="maxWaits">How often an answer may be found waiting in one case, some 5 ms apart.</param>
+internal sealed class AnswerThread(Action work, int maxWork, int maxWaits)
 {
     /// <summary>Enough for any sensible recursion here, and so little that an endless one is over soon: unwinding it takes long.</summary>
     private const int StackBytes = 512 * 1024;
@@ -27,7 +27,7 @@ internal sealed class AnswerThread(Action work, int mostWork, int mostWaits)
     /// Gets the one for learners. A unit takes a usual processor 5 ms, and most answers need less than one; nothing here is
     /// worth waiting for.
     /// </summary>
-    public static AnswerThread Usual { get; } = new(Work, mostWork: 500, mostWaits: 1000);
+    public static AnswerThread Usual { get; } = new(Work, maxWork: 500, maxWaits: 1000);
 
     /// <summary>Runs it.</summary>
     /// <param name="ask">Asks the answer.</param>
@@ -76,13 +76,13 @@ internal sealed class AnswerThread(Action work, int mostWork, int mostWaits)
         {
             if ((thread.ThreadState & ThreadState.WaitSleepJoin) != ThreadState.Running)
             {
-                if (++waited == mostWaits)
+                if (++waited == maxWaits)
                     return StopReason.Waiting;
                 continue;
             }
 
             work();
-            if (++worked == mostWork)
+            if (++worked == maxWork)
                 return StopReason.Work;
         }
 

@@ -54,7 +54,7 @@ internal sealed class Exercise<TAnswer, TCase, TResult>(string id, string title,
     public Func<TCase, bool> IsExtra { get; init; } = _ => false;
 
     /// <summary>Gets how often an answer may look at its input for one case. It must run out long before the work that an answer is given.</summary>
-    public int MostLooks { get; init; } = 1_000_000;
+    public int MaxLooks { get; init; } = 1_000_000;
 
     // The reader may interrupt a check while it makes them; the next one is to try again.
     private IReadOnlyList<TCase> Made => _made ??= [.. Cases];
@@ -90,7 +90,7 @@ internal sealed class Exercise<TAnswer, TCase, TResult>(string id, string title,
     /// <summary>Tries the answer on a case; null if the stub is still in place.</summary>
     private Attempt<TCase, TResult>? Try(TAnswer answer, TCase one, AnswerThread? thread)
     {
-        var (value, printed, input) = (default(TResult), new StringBuilder(), new Input(MostLooks));
+        var (value, printed, input) = (default(TResult), new StringBuilder(), new Input(MaxLooks));
         void AskHere()
         {
             using (CheckConsole.Keep(printed))
@@ -156,7 +156,7 @@ internal sealed class Exercise<TAnswer, TCase, TResult>(string id, string title,
 
     private string Written(Attempt<TCase, TResult> attempt) => attempt switch
     {
-        { Error: StoppedException { Reason: StopReason.Looks } } => $"no answer: stopped after looking at its input {MostLooks:N0} times",
+        { Error: StoppedException { Reason: StopReason.Looks } } => $"no answer: stopped after looking at its input {MaxLooks:N0} times",
         { Error: StoppedException { Reason: StopReason.Work } } => "no answer: stopped at work",
         { Error: StoppedException } => "no answer: stopped while it waited",
         { Error: { } error } => $"{error.GetType().Name}: {error.Message}",

@@ -7,8 +7,8 @@ namespace Fundamentals.Exercises.Checking;
 /// What an answer gets for one case. It is counted how often the answer looks, and when that is more than any sensible one
 /// does it is stopped: at once, on every machine at the same look, and also where there is no other thread to watch it.
 /// </summary>
-/// <param name="mostLooks">How often it may look.</param>
-internal sealed class Input(int mostLooks)
+/// <param name="maxLooks">How often it may look.</param>
+internal sealed class Input(int maxLooks)
 {
     private readonly List<(string Name, Func<bool> IsSame)> _lent = [];
     private int _looks;
@@ -17,7 +17,7 @@ internal sealed class Input(int mostLooks)
     public string? Changed => _lent.Find(lent => !lent.IsSame()).Name;
 
     /// <summary>Stops the answer at its next look.</summary>
-    public void Stop() => Volatile.Write(ref _looks, mostLooks);
+    public void Stop() => Volatile.Write(ref _looks, maxLooks);
 
     /// <summary>Counts one look.</summary>
     /// <exception cref="StoppedException">The answer is stopped.</exception>
@@ -25,7 +25,7 @@ internal sealed class Input(int mostLooks)
     public void Look()
     {
         RuntimeHelpers.EnsureSufficientExecutionStack();
-        if (Interlocked.Increment(ref _looks) <= mostLooks)
+        if (Interlocked.Increment(ref _looks) <= maxLooks)
             return;
         Stop(); // whoever catches the exception and goes on meets it again
         throw new StoppedException(StopReason.Looks);

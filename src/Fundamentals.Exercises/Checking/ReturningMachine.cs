@@ -9,7 +9,7 @@ namespace Fundamentals.Exercises.Checking;
 internal sealed class ReturningMachine(IStateMachine machine) : IStateMachine
 {
     /// <summary>So many things may be sent, answered and set at one event; no machine here has reason for more than a few dozen.</summary>
-    public const int MostDeeds = 10_000;
+    public const int MaxDeeds = 10_000;
 
     /// <summary>Runs a simulation of such machines.</summary>
     /// <returns>What ended it before its time, or null.</returns>
@@ -77,11 +77,11 @@ internal sealed class ReturningMachine(IStateMachine machine) : IStateMachine
 
         private void Count()
         {
-            if (++_deeds > MostDeeds)
+            if (++_deeds > MaxDeeds)
                 throw new NeverReturnsException();
         }
     }
 }
 
 /// <summary>A machine sends over and over, and does not return.</summary>
-internal sealed class NeverReturnsException() : Exception($"It had sent {ReturningMachine.MostDeeds:N0} messages at once and not returned.");
+internal sealed class NeverReturnsException() : Exception($"It had sent {ReturningMachine.MaxDeeds:N0} messages at once and not returned.");

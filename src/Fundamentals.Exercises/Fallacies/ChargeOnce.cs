@@ -17,7 +17,7 @@ internal static class ChargeOnce
         Cases = PaymentWorld.All(),
         Ask = (answer, world, _) => new PaymentRun(world).Of(answer),
         Right = _ => new Finding(PaymentRun.Expected),
-        WhenSolved = "The network may lose and double what it likes, and clients may ask again and again: each purchase is charged once, and whoever asks often enough learns of it. A later chapter makes it survive the loss of memory.",
+        WhenSolved = "The network may lose and duplicate what it likes, and clients may ask again and again: each purchase is charged once, and whoever asks often enough learns of it. A later chapter makes it survive the loss of memory.",
     };
 }
 

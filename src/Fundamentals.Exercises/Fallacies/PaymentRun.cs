@@ -12,9 +12,9 @@ internal sealed class PaymentRun(PaymentWorld world)
     private const string Service = "payment";
 
     /// <summary>So many that no client gives up by bad luck: at half of all messages lost, one in 10^12.</summary>
-    private const int MostTries = 100;
+    private const int MaxTries = 100;
 
-    private const long MostEvents = 10_000;
+    private const long MaxEvents = 10_000;
 
     private static readonly TimeSpan CallDeadline = TimeSpan.FromMilliseconds(100);
 
@@ -28,7 +28,7 @@ internal sealed class PaymentRun(PaymentWorld world)
     {
         if (answer(Pay) is not { } machine)
             return null;
-        var simulation = new Simulation(world.Seed, new SimulationOptions { Link = world.Link, EventBudget = MostEvents, Trace = false });
+        var simulation = new Simulation(world.Seed, new SimulationOptions { Link = world.Link, EventBudget = MaxEvents, Trace = false });
         simulation.AddNode(Service, new ReturningMachine(machine));
         for (var i = 0; i < world.Purchases.Count; i++)
         {
@@ -43,7 +43,7 @@ internal sealed class PaymentRun(PaymentWorld world)
         }
 
         if (ReturningMachine.Failure(simulation.Run) is { } failure)
-            return failure.InnerException is { } thrown ? throw thrown : new($"the run was stopped after {MostEvents} events", "Your service keeps the simulation busy for ever. Is there a timer that sets itself again and again, or a message to itself?");
+            return failure.InnerException is { } thrown ? throw thrown : new($"the run was stopped after {MaxEvents} events", "Your service keeps the simulation busy for ever. Is there a timer that sets itself again and again, or a message to itself?");
 
         return Unasked() ?? Twice() ?? Waits() ?? Told() ?? new Finding(Expected);
     }
@@ -79,7 +79,7 @@ internal sealed class PaymentRun(PaymentWorld world)
     private async Task Ask(Client client, Charge charge)
     {
         _asked.Add(charge);
-        for (var tries = 0; tries < MostTries; tries++)
+        for (var tries = 0; tries < MaxTries; tries++)
         {
             try
             {
@@ -128,7 +128,7 @@ internal sealed class PaymentRun(PaymentWorld world)
             return null;
         var isCharged = _charged.Exists(charged => charged.Charge.Key == charge.Key);
         return new(
-            $"the client asked {MostTries} times for {charge}{(isCharged ? ", which was charged," : "")} and got no answer",
+            $"the client asked {MaxTries} times for {charge}{(isCharged ? ", which was charged," : "")} and got no answer",
             isCharged && _told.Count > 0
                 ? "Your service does not answer when it is asked again. Whoever asks again has not got the first answer, and goes on asking: answer with the receipt that you kept."
                 : "Your service did not answer. Call node.Reply(message, receipt) for every message; a message of its own, as node.Send makes it, is no answer to anybody's call.");

@@ -7,14 +7,14 @@ namespace Fundamentals.Exercises;
 internal sealed class CatchUpRun(CatchUpWorld world, CatchUpAnswer answer)
 {
     /// <summary>A store that sends again a hundred times a second stays far below.</summary>
-    private const long MostEvents = 250_000;
+    private const long MaxEvents = 250_000;
 
     private static readonly TimeSpan LossAfterwards = TimeSpan.FromMinutes(1);
     private static readonly TimeSpan WatchAfterwards = TimeSpan.FromSeconds(20);
     private static readonly TimeSpan Settling = TimeSpan.FromMinutes(10);
     private static readonly TimeSpan Silence = TimeSpan.FromMinutes(1);
 
-    private readonly Simulation _simulation = new(world.Seed, new SimulationOptions { EventBudget = MostEvents });
+    private readonly Simulation _simulation = new(world.Seed, new SimulationOptions { EventBudget = MaxEvents });
 
     public CatchUpWorld World => world;
 

@@ -12,7 +12,7 @@ internal static class SeedsThatDisagree
     private const int Surplus = 100;
 
     /// <summary>Several times what the rarest disagreement needs, and done in a second or two.</summary>
-    private const int MostRuns = 40_000;
+    private const int MaxRuns = 40_000;
 
     public static Exercise<Func<Func<ulong, (string Left, string Right)>, int, IEnumerable<ulong>>, RaceWorld, IReadOnlyList<ulong>> Make() => new(
         "0.2",
@@ -23,7 +23,7 @@ internal static class SeedsThatDisagree
     {
         Cases = Worlds(),
         Ask = (answer, world, input) => answer(input.Count<ulong, (string, string)>(world.End), world.Count).Listed(world.Count + Surplus),
-        MostLooks = MostRuns,
+        MaxLooks = MaxRuns,
         Right = world => world.Disagreeing,
         Describe = Describe,
         WhenSolved = "Where one run in a thousand goes wrong a test that runs once will not show it. Yours did, and has the seed to show it again.",
@@ -81,7 +81,7 @@ internal static class SeedsThatDisagree
 internal sealed record RaceWorld(int Number, int Count, LinkOptions Link, string Delays, TimeSpan Pause)
 {
     /// <summary>So many runs are kept: an answer that looks at a seed twice gets the same result without a run.</summary>
-    private const int MostKept = 20_000;
+    private const int MaxKept = 20_000;
 
     private readonly ConcurrentDictionary<ulong, (string Left, string Right)> _ends = [];
     private readonly Lock _computing = new();
@@ -115,7 +115,7 @@ internal sealed record RaceWorld(int Number, int Count, LinkOptions Link, string
         if (_ends.TryGetValue(seed, out var end))
             return end;
         end = Run(seed);
-        if (_ends.Count < MostKept)
+        if (_ends.Count < MaxKept)
             _ends.TryAdd(seed, end);
         return end;
     }

@@ -9,7 +9,7 @@ namespace Fundamentals.Exercises;
 internal static class WhatGotLost
 {
     /// <summary>So many lines of a trace are shown.</summary>
-    private const int MostLines = 16;
+    private const int MaxLines = 16;
 
     private static readonly DropReason[][] SomeReasons =
     [
@@ -66,7 +66,7 @@ internal static class WhatGotLost
     private static IReadOnlyList<string> From(IEnumerable<TraceEvent> events) => [.. events.Select(happened => happened.Message!.From)];
 
     private static string Describe(LossyWorld world) =>
-        $"the trace of seed {world.Seed} with the nodes {string.Join(", ", world.Nodes)}, {world.Trace.Events.Count} events:\n{world.Trace.ToText(MostLines)}";
+        $"the trace of seed {world.Seed} with the nodes {string.Join(", ", world.Nodes)}, {world.Trace.Events.Count} events:\n{world.Trace.ToText(MaxLines)}";
 
     private static IEnumerable<LossyWorld> Worlds()
     {

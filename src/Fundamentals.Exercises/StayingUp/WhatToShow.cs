@@ -13,7 +13,7 @@ internal static class WhatToShow
         "What to show",
         nudge: "In which order do you try what you have, and what does it mean for the others if nothing is left for one part?",
         idea: "Work out a word for each part on its own: \"fresh\", else \"cached\" if the copy is young enough, else \"default\" if there is one, else \"unavailable\". Then look whether an essential part is unavailable; if so, return an empty list.",
-        nearly: "string Word(PagePart part) => part.Answered ? \"fresh\" : part.CopyAge <= part.MostAge ? \"cached\" : part.HasDefault ? \"default\" : \"unavailable\"; return parts.Any(part => part.IsEssential && Word(part) == \"unavailable\") ? [] : parts.Select(Word);")
+        nearly: "string Word(PagePart part) => part.Answered ? \"fresh\" : part.CopyAge <= part.MaxAge ? \"cached\" : part.HasDefault ? \"default\" : \"unavailable\"; return parts.Any(part => part.IsEssential && Word(part) == \"unavailable\") ? [] : parts.Select(Word);")
     {
         Cases =
         [
@@ -35,14 +35,14 @@ internal static class WhatToShow
                 moment => moment.Parts.Any(part => Word(part) == "unavailable") ? [] : moment.Shown(Word)),
             new("Your function shows a page without a part that it cannot do without. Nobody can buy a book that has no price: return an empty list.",
                 moment => [.. moment.Parts.Select(Word)]),
-            new("Your function shows copies that are too old. Whoever sees last week's price will want to pay it: a copy older than MostAge does not count.",
+            new("Your function shows copies that are too old. Whoever sees last week's price will want to pay it: a copy older than MaxAge does not count.",
                 moment => moment.Shown(part => !part.Answered && part.CopyAge is not null ? "cached" : Word(part))),
             new("Your function prefers the default to a copy that is young enough. The copy is what this part said a moment ago, the default suits everybody and nobody.",
                 moment => moment.Shown(part => !part.Answered && part.HasDefault ? "default" : Word(part))),
             new("Your function shows a copy though there is a fresh answer.",
-                moment => moment.Shown(part => part.CopyAge <= part.MostAge ? "cached" : Word(part))),
-            new("Your function refuses a copy that is exactly as old as it may be. It may be shown up to MostAge, and then no more.")
-                { OnlyWhere = attempt => attempt.Case.Parts.Any(part => part.CopyAge == part.MostAge) },
+                moment => moment.Shown(part => part.CopyAge <= part.MaxAge ? "cached" : Word(part))),
+            new("Your function refuses a copy that is exactly as old as it may be. It may be shown up to MaxAge, and then no more.")
+                { OnlyWhere = attempt => attempt.Case.Parts.Any(part => part.CopyAge == part.MaxAge) },
             new("Your function gives up the page as soon as an essential part does not answer. A copy that is young enough, or a default, will do for that part too.",
                 moment => moment.Parts.Any(part => part.IsEssential && !part.Answered) ? [] : moment.Shown(Word)),
         ],
@@ -51,7 +51,7 @@ internal static class WhatToShow
     private static string Word(PagePart part) => part switch
     {
         { Answered: true } => "fresh",
-        _ when part.CopyAge <= part.MostAge => "cached",
+        _ when part.CopyAge <= part.MaxAge => "cached",
         { HasDefault: true } => "default",
         _ => "unavailable",
     };
@@ -74,14 +74,14 @@ internal static class WhatToShow
 /// <param name="Name">What it is.</param>
 /// <param name="Answered">Whether its service has answered in time.</param>
 /// <param name="CopyAge">How many minutes old the copy is that the page has of an earlier answer; null if it has none.</param>
-/// <param name="MostAge">How many minutes old a copy may be that is shown.</param>
+/// <param name="MaxAge">How many minutes old a copy may be that is shown.</param>
 /// <param name="HasDefault">Whether there is something that can be shown to everybody.</param>
 /// <param name="IsEssential">Whether the page is of no use without it.</param>
-public sealed record PagePart(string Name, bool Answered, int? CopyAge, int MostAge, bool HasDefault, bool IsEssential)
+public sealed record PagePart(string Name, bool Answered, int? CopyAge, int MaxAge, bool HasDefault, bool IsEssential)
 {
     /// <summary>Writes what is known of it.</summary>
     public override string ToString() =>
-        $"{Name}: {(Answered ? "answered" : "no answer")}, {(CopyAge is { } age ? $"copy {age} of at most {MostAge} min old" : "no copy")}{(HasDefault ? ", has a default" : "")}{(IsEssential ? ", essential" : "")}";
+        $"{Name}: {(Answered ? "answered" : "no answer")}, {(CopyAge is { } age ? $"copy {age} of at most {MaxAge} min old" : "no copy")}{(HasDefault ? ", has a default" : "")}{(IsEssential ? ", essential" : "")}";
 }
 
 /// <summary>What a page knows of its parts.</summary>

@@ -13,7 +13,7 @@ namespace Fundamentals.Kernel.Channels;
 /// </summary>
 internal sealed class IOPubChannel : IDisposable
 {
-    private const int MostHeld = 1_000;
+    private const int MaxHeld = 1_000;
     private const byte Subscription = 1;
 
     private readonly WireFormat _format;
@@ -45,7 +45,7 @@ internal sealed class IOPubChannel : IDisposable
             return;
         }
 
-        if (_held.Count == MostHeld)
+        if (_held.Count == MaxHeld)
             _held.Dequeue();
         _held.Enqueue(frames);
     }

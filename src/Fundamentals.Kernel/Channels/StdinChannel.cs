@@ -9,7 +9,7 @@ namespace Fundamentals.Kernel.Channels;
 /// </summary>
 internal sealed class StdinChannel : IDisposable
 {
-    private const int MostTries = 500;
+    private const int MaxTries = 500;
     private static readonly TimeSpan BetweenTries = TimeSpan.FromMilliseconds(20);
 
     private IReadOnlyList<byte[]> _question = [];
@@ -51,7 +51,7 @@ internal sealed class StdinChannel : IDisposable
         }
         catch (HostUnreachableException)
         {
-            Retry.Enable = ++_tries < MostTries;
+            Retry.Enable = ++_tries < MaxTries;
         }
     }
 }

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json.Nodes;
 using Fundamentals.Kernel.Requests;
 using Fundamentals.Notebooks.Display;
@@ -22,9 +23,9 @@ internal sealed class ExecuteRequests
     private readonly Serving _serving;
     private readonly TimeProvider _time;
     private readonly RequestLoop _loop;
-    private readonly Queue<Request> _unfinished = [];
-    private Request? _interrupted;
-    private Request? _started;
+
+    // What interrupts each cell that is not answered yet, oldest first. They hold nothing to dispose of.
+    private readonly ConcurrentQueue<CancellationTokenSource> _unfinished = [];
     private int _count;
     private IReadOnlyList<Request> _aborted = [];
     private Running? _running;
@@ -40,26 +41,17 @@ internal sealed class ExecuteRequests
         _loop = new RequestLoop(ServeAsync);
     }
 
+    private CancellationTokenSource? Oldest => _unfinished.TryPeek(out var oldest) ? oldest : null;
+
     /// <summary>Queues a cell.</summary>
     public void Post(Request request)
     {
-        lock (_unfinished)
-            _unfinished.Enqueue(request);
+        _unfinished.Enqueue(new CancellationTokenSource());
         _loop.Post(request);
     }
 
     /// <summary>Asks the oldest unfinished cell to stop, if there is one, also when the engine does not have it yet.</summary>
-    public void Interrupt()
-    {
-        lock (_unfinished)
-        {
-            if (!_unfinished.TryPeek(out _interrupted) || _interrupted != _started)
-                return;
-        }
-
-        // It is started, so that the engine is there.
-        _engine.Result.Interrupt();
-    }
+    public void Interrupt() => Oldest?.Cancel();
 
     /// <summary>Answers the running cell in its stead, since the process is about to end.</summary>
     public void Abandon(string name, string message)
@@ -83,8 +75,7 @@ internal sealed class ExecuteRequests
     private async Task FinishAsync(Request request, Func<Request, Task> handler)
     {
         await _serving.ServeAsync(request, handler);
-        lock (_unfinished)
-            _unfinished.Dequeue();
+        _unfinished.TryDequeue(out _);
     }
 
     private async Task ExecuteAsync(Request request)
@@ -134,17 +125,7 @@ internal sealed class ExecuteRequests
         try
         {
             var engine = await _engine;
-            var run = engine.RunAsync(cell.Code, _count, emit);
-            bool interrupted;
-            lock (_unfinished)
-            {
-                _started = request;
-                interrupted = _interrupted == request;
-            }
-
-            if (interrupted)
-                engine.Interrupt();
-            return (await run).Error;
+            return (await engine.RunAsync(cell.Code, _count, emit, Oldest!.Token)).Error;
         }
 #pragma warning disable CA1031 // The engine never throws; should it, the reader must see it where the cell's errors are.
         catch (Exception e)
@@ -169,7 +150,7 @@ internal sealed class ExecuteRequests
         foreach (var (name, code) in expressions)
         {
             MimeBundle? value = null;
-            var result = await (await _engine).RunAsync(code, _count, output => value = (output as ResultOutput)?.Data ?? value);
+            var result = await (await _engine).RunAsync(code, _count, output => value = (output as ResultOutput)?.Data ?? value, Oldest!.Token);
             values[name] = result.Error is { } error
                 ? Errors.Content(error.Name, error.Message, error.Traceback)
                 : new JsonObject { ["status"] = "ok", ["data"] = Mime.Content(value), ["metadata"] = new JsonObject() };

@@ -10,10 +10,7 @@ namespace Fundamentals.Kernel.Execution;
 internal interface ICellEngine
 {
     /// <inheritdoc cref="CSharpSession.RunAsync"/>
-    Task<CellResult> RunAsync(string code, int cellNumber, Action<CellOutput> emit);
-
-    /// <inheritdoc cref="CSharpSession.Interrupt"/>
-    void Interrupt();
+    Task<CellResult> RunAsync(string code, int cellNumber, Action<CellOutput> emit, CancellationToken interrupt);
 
     /// <inheritdoc cref="CSharpSession.CheckCompleteness"/>
     (Completeness Answer, string Indent) CheckCompleteness(string code);

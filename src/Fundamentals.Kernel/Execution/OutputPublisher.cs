@@ -12,7 +12,7 @@ namespace Fundamentals.Kernel.Execution;
 internal sealed class OutputPublisher : IDisposable
 {
     /// <summary>How much console text of one cell is shown, and how much of one value: beyond, clients freeze.</summary>
-    private const int MostText = 10_000_000;
+    private const int MaxText = 10_000_000;
 
     private static readonly TimeSpan FlushDelay = TimeSpan.FromMilliseconds(25);
 
@@ -75,10 +75,10 @@ internal sealed class OutputPublisher : IDisposable
     {
         var before = _written;
         _written += stream.Text.Length;
-        if (before > MostText)
+        if (before > MaxText)
             return;
-        if (_written > MostText)
-            stream = stream with { Text = stream.Text[..(int)(MostText - before)] + $"\n… The rest is left out: a cell may write {MostText:N0} characters.\n" };
+        if (_written > MaxText)
+            stream = stream with { Text = stream.Text[..(int)(MaxText - before)] + $"\n… The rest is left out: a cell may write {MaxText:N0} characters.\n" };
         var wasEmpty = _streams.IsEmpty;
         _streams.Add(stream);
         if (_ended)
@@ -136,11 +136,11 @@ internal sealed class OutputPublisher : IDisposable
         var forms = Mime.Content(data);
         foreach (var (type, form) in data.Data)
         {
-            if (form.GetValueKind() != JsonValueKind.String || form.GetValue<string>() is not { Length: > MostText } text)
+            if (form.GetValueKind() != JsonValueKind.String || form.GetValue<string>() is not { Length: > MaxText } text)
                 continue;
             // Half a picture or half a page is none.
             if (type == MimeBundle.PlainText)
-                forms[type] = text[..MostText] + $"\n… The rest is left out: a value may show {MostText:N0} characters.";
+                forms[type] = text[..MaxText] + $"\n… The rest is left out: a value may show {MaxText:N0} characters.";
             else
                 forms.Remove(type);
         }

@@ -11,17 +11,14 @@ internal sealed class SessionEngine(CSharpSession session) : ICellEngine
     public static async Task<ICellEngine> StartAsync(Func<string, bool, string> readLine)
     {
         var session = new CSharpSession(new SessionOptions { ReadLine = readLine });
-        // Awaited, so that an interruption asked for meanwhile is kept for the reader's cell and not spent on this one.
         await session.RunAsync("0", 0, _ => { });
         _ = session.WarmUpAsync();
         return new SessionEngine(session);
     }
 
     /// <inheritdoc/>
-    public Task<CellResult> RunAsync(string code, int cellNumber, Action<CellOutput> emit) => session.RunAsync(code, cellNumber, emit);
-
-    /// <inheritdoc/>
-    public void Interrupt() => session.Interrupt();
+    public Task<CellResult> RunAsync(string code, int cellNumber, Action<CellOutput> emit, CancellationToken interrupt) =>
+        session.RunAsync(code, cellNumber, emit, interrupt);
 
     /// <inheritdoc/>
     public (Completeness Answer, string Indent) CheckCompleteness(string code) => CSharpSession.CheckCompleteness(code);

@@ -5,7 +5,7 @@ using System.Net.Sockets;
 using System.Text;
 using System.Threading.Channels;
 
-namespace Fundamentals.Labs.Networking;
+namespace Fundamentals.Labs;
 
 /// <summary>Takes connections for a server, and carries their bytes as the network lets it.</summary>
 internal sealed class Cable : IAsyncDisposable

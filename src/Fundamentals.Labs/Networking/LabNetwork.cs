@@ -1,6 +1,6 @@
 using Fundamentals.Faults;
 
-namespace Fundamentals.Labs.Networking;
+namespace Fundamentals.Labs;
 
 /// <summary>
 /// The cables between real systems on this machine: what goes through them can be cut off, held, delayed and reset, each

@@ -1,6 +1,6 @@
 using System.Diagnostics;
 
-namespace Fundamentals.Labs.Servers;
+namespace Fundamentals.Labs;
 
 /// <summary>A folder for the files of a lab's servers, which is deleted when this process ends: however it does, but on Windows only if it ends the lab.</summary>
 internal sealed class LabFolder : IDisposable

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 
-namespace Fundamentals.Labs.Servers;
+namespace Fundamentals.Labs;
 
 /// <summary>A real server: a process with a folder of its own, which ends with the lab.</summary>
 public sealed class LabServer : IAsyncDisposable

@@ -1,4 +1,4 @@
-namespace Fundamentals.Labs.Servers;
+namespace Fundamentals.Labs;
 
 /// <summary>A program that people install with their system's packages.</summary>
 /// <param name="Name">What it is called on the command line.</param>

@@ -4,7 +4,7 @@ using Akka.Cluster;
 using Akka.Configuration;
 using Akka.DistributedData;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>
 /// Nodes of Akka.NET that keep replicated data, each a server with a real network between, all in this process. Any node takes

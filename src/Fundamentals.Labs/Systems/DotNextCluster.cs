@@ -2,7 +2,7 @@ using System.Globalization;
 using System.Net;
 using DotNext.Net.Cluster;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>
 /// Nodes of DotNext, an implementation of Raft in .NET that needs no installation. All are in this process, each with a real

@@ -8,7 +8,7 @@ using DotNext.Net.Cluster.Consensus.Raft;
 using DotNext.Net.Cluster.Consensus.Raft.Membership;
 using DotNext.Net.Cluster.Consensus.Raft.StateMachine;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>
 /// A node of a <see cref="DotNextCluster"/>. DotNext brings the log and its agreement; here are the values that come of it, and

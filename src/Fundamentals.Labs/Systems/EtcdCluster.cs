@@ -2,9 +2,8 @@ using System.Buffers.Binary;
 using System.Globalization;
 using System.Security.Cryptography;
 using System.Text;
-using Fundamentals.Labs.Servers;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>A cluster of etcd: one log of all writes, agreed on by Raft. Members are reached, also by each other, through the lab's cables.</summary>
 public sealed class EtcdCluster : RaftStore

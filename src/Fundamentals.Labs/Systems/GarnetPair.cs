@@ -3,9 +3,8 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Fundamentals.Labs.Servers;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>How two servers of Garnet become a <see cref="RedisPair"/>: it copies data only within what Redis calls a cluster.</summary>
 internal static class GarnetPair

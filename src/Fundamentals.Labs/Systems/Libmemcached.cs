@@ -1,13 +1,15 @@
 using System.Runtime.InteropServices;
 using System.Text;
-using Fundamentals.Labs.Servers;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>libmemcached, the client in C under PHP's <c>Memcached</c> and Python's pylibmc, asked where it would put keys.</summary>
 public static class Libmemcached
 {
     private const ushort UsualPort = 11211;
+
+    // With more in its ring, libmemcached 1.1.4 fails an assertion and ends the whole process.
+    private const int MaxHosts = 100;
 
     private static readonly ServerProgram Package = new("libmemcached", Apt: "libmemcached-dev", Brew: "libmemcached");
 
@@ -28,17 +30,17 @@ public static class Libmemcached
 
     /// <summary>Lets the library choose a server for each key. It connects to none.</summary>
     /// <param name="keys">The keys.</param>
-    /// <param name="hosts">The servers' names, at least one, without a port: that is the usual one, 11211.</param>
+    /// <param name="hosts">The servers' names, 1 to 100, without a port: that is the usual one, 11211.</param>
     /// <param name="behavior">The one setting that is switched on, if any.</param>
     /// <returns>The server of each key, in the order of the keys.</returns>
-    /// <exception cref="ArgumentException">There is no host, or one is no plain name.</exception>
+    /// <exception cref="ArgumentException">There are too few or too many hosts, or one is no plain name.</exception>
     /// <exception cref="LabException">libmemcached is not on this machine, or refuses a host or the setting.</exception>
     public static IReadOnlyList<string> ServersFor(IEnumerable<string> keys, IReadOnlyList<string> hosts, LibmemcachedBehavior behavior)
     {
         ArgumentNullException.ThrowIfNull(keys);
         ArgumentNullException.ThrowIfNull(hosts);
-        if (hosts.Count == 0 || hosts.Any(host => string.IsNullOrWhiteSpace(host) || host.Contains(':')))
-            throw new ArgumentException($"Give at least one host, each a name without a port, and not [{string.Join(", ", hosts)}].", nameof(hosts));
+        if (hosts.Count is 0 or > MaxHosts || hosts.Any(host => string.IsNullOrWhiteSpace(host) || host.Contains(':')))
+            throw new ArgumentException($"Give 1 to {MaxHosts} hosts, each a name without a port, and not [{string.Join(", ", hosts)}].", nameof(hosts));
         var library = Load();
         if (library == 0)
             throw Package.Absent(Package.Name);

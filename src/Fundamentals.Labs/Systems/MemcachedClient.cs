@@ -2,9 +2,8 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Fundamentals.Labs.Servers;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>One server of memcached, and a client that speaks to it in memcached's text protocol.</summary>
 public sealed class MemcachedClient

@@ -1,10 +1,9 @@
 using System.Globalization;
-using Fundamentals.Labs.Servers;
 using NATS.Client.Core;
 using NATS.Client.JetStream;
 using NATS.Client.JetStream.Models;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>A queue in NATS JetStream, on disk: each message is handed out until it is acknowledged.</summary>
 public sealed class NatsQueue : IAsyncDisposable

@@ -1,9 +1,8 @@
 using System.Diagnostics;
 using System.Globalization;
-using Fundamentals.Labs.Servers;
 using Npgsql;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>Two servers of PostgreSQL: <c>postgres1</c> takes writes, and <c>postgres2</c> follows its log and answers reads.</summary>
 public sealed class PostgresPair

@@ -3,7 +3,7 @@ using System.Globalization;
 using System.Text;
 using System.Text.Json;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>
 /// Servers that keep one log of all writes, on which a majority of them agrees by Raft. They are reached, also by each other,

@@ -1,8 +1,7 @@
 using System.Globalization;
-using Fundamentals.Labs.Servers;
 using StackExchange.Redis;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>Two servers of Redis: <c>redis1</c> is the primary, and <c>redis2</c> copies what it does, a little later. Where there is no Redis, they are of Garnet.</summary>
 public sealed class RedisPair

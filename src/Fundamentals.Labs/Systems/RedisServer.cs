@@ -1,8 +1,7 @@
 using System.Globalization;
 using System.Reflection;
-using Fundamentals.Labs.Servers;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>A server of Redis; where that is not on this machine, one of Garnet, which speaks the same protocol and is built with this library.</summary>
 public static class RedisServer

@@ -3,7 +3,7 @@ using System.Net;
 using System.Net.Sockets;
 using System.Text;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>
 /// A client of one server of ZooKeeper, as much of one as labs need: it asks one thing at a time, once, and looks for no other

@@ -3,9 +3,8 @@ using System.Globalization;
 using System.Net;
 using System.Net.Sockets;
 using System.Text;
-using Fundamentals.Labs.Servers;
 
-namespace Fundamentals.Labs.Systems;
+namespace Fundamentals.Labs;
 
 /// <summary>
 /// Three servers of ZooKeeper, <c>zookeeper1</c> to <c>zookeeper3</c>: one log of all writes, agreed on by the protocol Zab.

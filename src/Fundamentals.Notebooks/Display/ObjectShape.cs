@@ -9,9 +9,9 @@ namespace Fundamentals.Notebooks.Display;
 internal static class ObjectShape
 {
     private const BindingFlags Members = BindingFlags.Public | BindingFlags.Instance;
-    private const int MostItems = 20;
-    private const int MostText = 200;
-    private const int MostDepth = 3;
+    private const int MaxItems = 20;
+    private const int MaxText = 200;
+    private const int MaxDepth = 3;
 
     /// <summary>Tells whether the name of a type means nothing to a reader.</summary>
     public static bool IsAnonymous(Type type) =>
@@ -42,8 +42,8 @@ internal static class ObjectShape
     /// <summary>Writes a value in one line of bounded length, whatever it refers to.</summary>
     public static string Brief(object? value)
     {
-        var text = ((string)OwnText.Ask(() => Brief(value, MostDepth))!).ReplaceLineEndings("↵");
-        return text.Length <= MostText ? text : text[..MostText] + "…";
+        var text = ((string)OwnText.Ask(() => Brief(value, MaxDepth))!).ReplaceLineEndings("↵");
+        return text.Length <= MaxText ? text : text[..MaxText] + "…";
     }
 
     /// <summary>Reads a column; what its property throws is its value.</summary>
@@ -61,9 +61,9 @@ internal static class ObjectShape
         var type = value!.GetType();
         if (Sequence.Is(type))
         {
-            var first = Sequence.Items(Sequence.Of(value)).Take(MostItems + 1).Select(item => Brief(item, depth - 1)).ToList();
-            var line = string.Join(", ", first.Count <= MostItems ? first : [.. first.Take(MostItems), "…"]);
-            return depth == MostDepth ? line : $"[{line}]";
+            var first = Sequence.Items(Sequence.Of(value)).Take(MaxItems + 1).Select(item => Brief(item, depth - 1)).ToList();
+            var line = string.Join(", ", first.Count <= MaxItems ? first : [.. first.Take(MaxItems), "…"]);
+            return depth == MaxDepth ? line : $"[{line}]";
         }
 
         var parts = Columns(type, value).ConvertAll(column => (column.Name, Text: Brief(Read(column, value), depth - 1)));

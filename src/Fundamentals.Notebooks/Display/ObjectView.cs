@@ -11,13 +11,13 @@ namespace Fundamentals.Notebooks.Display;
 internal sealed class ObjectView
 {
     private const int PageRows = 50;
-    private const int MostRows = 500;
-    private const int MostNestedRows = 20;
-    private const int MostDepth = 4;
-    private const int MostCellText = 2_000;
+    private const int MaxRows = 500;
+    private const int MaxNestedRows = 20;
+    private const int MaxDepth = 4;
+    private const int MaxCellText = 2_000;
 
     // Once so many cells are filled, what the others refer to is left out.
-    private const int MostCells = 1_000;
+    private const int MaxCells = 1_000;
 
     private int _cells;
 
@@ -32,7 +32,7 @@ internal sealed class ObjectView
             value = row;
         }
 
-        var table = Table.Of(value, MostRows);
+        var table = Table.Of(value, MaxRows);
         var head = table.IsOfProperties ? ObjectShape.NameOf(value.GetType()) : "";
         if (table.Columns.Count == 0 || table.IsOfProperties && table.Rows.Count == 0)
             return MimeBundle.FromText(table.IsOfProperties ? head : Line(table));
@@ -94,9 +94,9 @@ internal sealed class ObjectView
         if (value is not null && ChosenForms.Has(value.GetType(), MimeBundle.Html))
             return (string)OwnText.Ask(() => ChosenForms.Write(value, MimeBundle.Html))!;
         if (OwnText.Of(value) is { } text)
-            return Encode(text.Length <= MostCellText ? text : text[..MostCellText] + "…");
+            return Encode(text.Length <= MaxCellText ? text : text[..MaxCellText] + "…");
         var brief = Encode(ObjectShape.Brief(value));
-        if (depth == MostDepth || _cells > MostCells || OwnText.Ask(() => Table.Of(value!, MostNestedRows)) is not Table { Columns.Count: > 0, Rows.Count: > 0 } table)
+        if (depth == MaxDepth || _cells > MaxCells || OwnText.Ask(() => Table.Of(value!, MaxNestedRows)) is not Table { Columns.Count: > 0, Rows.Count: > 0 } table)
             return brief;
         return $"<details><summary>{brief}</summary>{Html(table, 0, table.Rows.Count, depth + 1)}{table.More(table.Rows.Count)}</details>";
     }

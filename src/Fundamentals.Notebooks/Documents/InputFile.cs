@@ -4,9 +4,9 @@ namespace Fundamentals.Notebooks.Documents;
 public static class InputFile
 {
     /// <summary>The most that is read of one file, in MB.</summary>
-    public const int MostMegabytes = 256;
+    public const int MaxMegabytes = 256;
 
-    private const long MostBytes = MostMegabytes * 1024L * 1024;
+    private const long MaxBytes = MaxMegabytes * 1024L * 1024;
     private const int PartSize = 81_920;
 
     /// <summary>
@@ -14,7 +14,7 @@ public static class InputFile
     /// may wait, or do something.
     /// </summary>
     /// <param name="path">The file, which must exist; links are followed.</param>
-    public static bool HasContent(string path) => SizeOf(path) is > 0 and <= MostBytes;
+    public static bool HasContent(string path) => SizeOf(path) is > 0 and <= MaxBytes;
 
     /// <summary>Reads a text that another file names. A device or a pipe counts as an empty file.</summary>
     /// <param name="path">The file; links are followed.</param>
@@ -37,14 +37,14 @@ public static class InputFile
         using var file = File.OpenRead(path);
         using var content = new MemoryStream();
         var part = new byte[PartSize];
-        var isTooLarge = file.CanSeek && file.Length > MostBytes;
+        var isTooLarge = file.CanSeek && file.Length > MaxBytes;
         for (int count; !isTooLarge && (count = file.Read(part)) > 0;)
         {
             content.Write(part, 0, count);
-            isTooLarge = content.Length > MostBytes;
+            isTooLarge = content.Length > MaxBytes;
         }
 
-        return isTooLarge ? throw new IOException($"The file '{path}' is larger than {MostMegabytes} MB, the most that is read.") : content.ToArray();
+        return isTooLarge ? throw new IOException($"The file '{path}' is larger than {MaxMegabytes} MB, the most that is read.") : content.ToArray();
     }
 
     private static long SizeOf(string path) => new FileInfo((File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path)).FullName).Length;

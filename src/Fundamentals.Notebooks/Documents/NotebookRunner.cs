@@ -37,13 +37,12 @@ public static class NotebookRunner
         CellFailure? failure = null;
         var done = 0;
         using var session = new CSharpSession(new SessionOptions { WorkingDirectory = Path.GetDirectoryName(document.Path)! });
-        await using var interruption = cancellationToken.Register(session.Interrupt);
         while (done < code.Length && failure is null)
         {
             cancellationToken.ThrowIfCancellationRequested();
             options.Progress?.Invoke(new NotebookProgress(done, code.Length));
             var cell = code[done++];
-            failure = await RunCellAsync(session, document, cell, done, collector).WaitAsync(cancellationToken);
+            failure = await RunCellAsync(session, document, cell, done, collector, cancellationToken).WaitAsync(cancellationToken);
             cancellationToken.ThrowIfCancellationRequested();
         }
 
@@ -53,9 +52,9 @@ public static class NotebookRunner
     }
 
     private static async Task<CellFailure?> RunCellAsync(
-        CSharpSession session, NotebookDocument document, int cell, int number, OutputCollector collector)
+        CSharpSession session, NotebookDocument document, int cell, int number, OutputCollector collector, CancellationToken cancellationToken)
     {
-        var result = await session.RunAsync(document.Cells[cell].Source, number, output => collector.Add(cell, output));
+        var result = await session.RunAsync(document.Cells[cell].Source, number, output => collector.Add(cell, output), cancellationToken);
         return result.Error is { } error && !document.Cells[cell].HasTag(MayFailTag)
             ? new CellFailure(document.Path, number, error)
             : null;

@@ -15,10 +15,10 @@ public static class CodeNesting
     public const int Deepest = 500;
 
     /// <summary>How many levels the tree of the code may have. A bracket, a call or an operator makes one to four.</summary>
-    public const int MostLevels = 4 * Deepest;
+    public const int MaxLevels = 4 * Deepest;
 
     // Reading an interpolated string takes some 400 bytes of stack for each bracket in it.
-    private const int MostCharacters = 256 * 1024;
+    private const int MaxCharacters = 256 * 1024;
     private const int StackSize = 256 * 1024 * 1024;
 
     private static readonly SearchValues<char> Opening = SearchValues.Create("([{<!");
@@ -42,7 +42,7 @@ public static class CodeNesting
         ArgumentNullException.ThrowIfNull(code);
         if (Count(code) <= Deepest)
             return TooManyLevels(code) is null;
-        if (code.Length > MostCharacters || DirectiveTooDeep(code) is not null)
+        if (code.Length > MaxCharacters || DirectiveTooDeep(code) is not null)
             return false;
         int? found = null;
         var thread = new Thread(() => found = TooDeep(code, doubtsStrings: true), StackSize);
@@ -54,12 +54,12 @@ public static class CodeNesting
     // Looked through without recursion, unlike what the compiler does next.
     private static int? TooManyLevels(string code)
     {
-        if (code.Length <= MostLevels)
+        if (code.Length <= MaxLevels)
             return null;
         var pending = new Stack<(SyntaxNode Node, int Level)>([(CSharpSyntaxTree.ParseText(code, CellSyntax.Script).GetRoot(), 0)]);
         while (pending.TryPop(out var next))
         {
-            if (next.Level > MostLevels)
+            if (next.Level > MaxLevels)
                 return next.Node.SpanStart;
             foreach (var child in next.Node.ChildNodes())
                 pending.Push((child, next.Level + 1));

@@ -10,7 +10,7 @@ namespace Fundamentals.Notebooks.Language;
 /// <remarks>Roslyn's own service for this is not public.</remarks>
 internal sealed class EnclosingCall
 {
-    private const int MostOverloads = 20;
+    private const int MaxOverloads = 20;
 
     private readonly SemanticModel _model;
     private readonly SyntaxNode _list;
@@ -73,9 +73,9 @@ internal sealed class EnclosingCall
                 lines.Add($"{next.Name}: {meaning}");
         }
 
-        lines.AddRange(overloads.Skip(1).Take(MostOverloads - 1).Select(Signature));
-        if (overloads.Count > MostOverloads)
-            lines.Add($"… and {overloads.Count - MostOverloads} more");
+        lines.AddRange(overloads.Skip(1).Take(MaxOverloads - 1).Select(Signature));
+        if (overloads.Count > MaxOverloads)
+            lines.Add($"… and {overloads.Count - MaxOverloads} more");
         return string.Join('\n', lines);
 
         IParameterSymbol? Next(ISymbol overload)

@@ -23,7 +23,6 @@ public sealed class CSharpSession : IDisposable
     private readonly CellSteps _steps;
     private readonly LanguageService _language;
     private readonly Lock _queueing = new();
-    private readonly List<CellInterruption> _unfinished = [];
     private Task _queue;
 
     /// <summary>Starts a session. The first cell waits for what the compiler needs to start; the caller does not.</summary>
@@ -56,7 +55,11 @@ public sealed class CSharpSession : IDisposable
     /// <param name="code">The cell's text.</param>
     /// <param name="cellNumber">The number the cell goes by in errors, as in "Cell 7, line 3".</param>
     /// <param name="emit">Receives each output as it comes, one call at a time, from any thread.</param>
-    public Task<CellResult> RunAsync(string code, int cellNumber, Action<CellOutput> emit)
+    /// <param name="interrupt">
+    /// Asks the cell to stop, or not to begin; its result is then the error "Interrupted". It stops where it awaits or waits, and at
+    /// the next turn of a loop or call of a function that a cell wrote. What it runs on other threads goes on, and the cell says so.
+    /// </param>
+    public Task<CellResult> RunAsync(string code, int cellNumber, Action<CellOutput> emit, CancellationToken interrupt = default)
     {
         ArgumentNullException.ThrowIfNull(code);
         ArgumentNullException.ThrowIfNull(emit);
@@ -65,8 +68,7 @@ public sealed class CSharpSession : IDisposable
         sink = new OutputSink(emit, _options.ReadLine) { Interruption = interruption };
         lock (_queueing)
         {
-            _unfinished.Add(interruption);
-            var run = RunAfterAsync(_queue, code, $"Cell {cellNumber}", sink, interruption);
+            var run = RunAfterAsync(_queue, code, $"Cell {cellNumber}", sink, interruption, interrupt);
             _queue = run;
             return run;
         }
@@ -100,19 +102,6 @@ public sealed class CSharpSession : IDisposable
                 await Task.Run(step, cancellationToken).ConfigureAwait(false);
             }
         }
-    }
-
-    /// <summary>Asks the running cell to stop, or the first of those that wait to run; nothing happens if there is none.</summary>
-    /// <remarks>
-    /// A running one stops where it awaits or waits, and at the next turn of a loop or call of a function that a cell wrote. What
-    /// it runs on other threads goes on, and the cell says so.
-    /// </remarks>
-    public void Interrupt()
-    {
-        CellInterruption[] unfinished;
-        lock (_queueing)
-            unfinished = [.. _unfinished];
-        _ = Array.Exists(unfinished, cell => cell.Request());
     }
 
     /// <summary>Tells whether code could run as it stands, and with which spaces the next line should begin.</summary>
@@ -165,18 +154,11 @@ public sealed class CSharpSession : IDisposable
         ArgumentOutOfRangeException.ThrowIfGreaterThan(position, code.Length);
     }
 
-    private async Task<CellResult> RunAfterAsync(Task earlier, string code, string cell, OutputSink sink, CellInterruption interruption)
+    private async Task<CellResult> RunAfterAsync(Task earlier, string code, string cell, OutputSink sink, CellInterruption interruption, CancellationToken interrupt)
     {
-        try
-        {
-            await earlier.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
-            return await _thread.RunAsync(() => Task.FromResult(RunOnThread(code, cell, sink, interruption))).ConfigureAwait(false);
-        }
-        finally
-        {
-            lock (_queueing)
-                _unfinished.Remove(interruption);
-        }
+        await using var registration = interrupt.Register(interruption.Request).ConfigureAwait(false);
+        await earlier.ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        return await _thread.RunAsync(() => Task.FromResult(RunOnThread(code, cell, sink, interruption))).ConfigureAwait(false);
     }
 
     private CellResult RunOnThread(string code, string cell, OutputSink sink, CellInterruption interruption)

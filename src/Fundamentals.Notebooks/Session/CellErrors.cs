@@ -12,8 +12,8 @@ internal static partial class CellErrors
     private const string Red = "\u001b[31m";
     private const string Dim = "\u001b[2m";
     private const string Plain = "\u001b[0m";
-    private const int MostDiagnostics = 10;
-    private const int MostFrames = 30;
+    private const int MaxDiagnostics = 10;
+    private const int MaxFrames = 30;
 
     /// <summary>The cell failed, in whatever way.</summary>
     public static ErrorOutput From(Exception failure, string cell) => failure switch
@@ -27,16 +27,16 @@ internal static partial class CellErrors
     private static ErrorOutput From(CellCompilationException failure, string cell)
     {
         var lines = ImmutableArray.CreateBuilder<string>();
-        foreach (var error in failure.Errors.Take(MostDiagnostics))
+        foreach (var error in failure.Errors.Take(MaxDiagnostics))
             AddDiagnostic(lines, error);
-        if (failure.Errors.Count > MostDiagnostics)
-            lines.Add($"{failure.Errors.Count - MostDiagnostics} more errors.");
+        if (failure.Errors.Count > MaxDiagnostics)
+            lines.Add($"{failure.Errors.Count - MaxDiagnostics} more errors.");
         var first = failure.Errors[0];
         return new ErrorOutput("CompilationError", $"{first.Id}: {MessageOf(first)}", lines.ToImmutable(), first.Path == cell ? first.Line + 1 : null);
     }
 
     /// <summary>The code compiled, with warnings.</summary>
-    public static string Warnings(IEnumerable<CellDiagnostic> warnings) => string.Concat(warnings.Take(MostDiagnostics).Select(warning =>
+    public static string Warnings(IEnumerable<CellDiagnostic> warnings) => string.Concat(warnings.Take(MaxDiagnostics).Select(warning =>
         $"{warning.Path}, line {warning.Line + 1}, column {warning.Column + 1}: warning {warning.Id}: {warning.Message}\n"));
 
     /// <summary>A directive was wrong.</summary>
@@ -98,10 +98,10 @@ internal static partial class CellErrors
     // Of an endless recursion, how it began and what it went on with say all there is to say.
     private static void AddFrames(ImmutableArray<string>.Builder lines, List<CellFrame> frames)
     {
-        var left = frames.Count - MostFrames;
+        var left = frames.Count - MaxFrames;
         for (var i = 0; i < frames.Count; i++)
         {
-            if (left > 0 && i == MostFrames / 2)
+            if (left > 0 && i == MaxFrames / 2)
             {
                 lines.Add($"{Dim}   … {left:N0} more{Plain}");
                 i += left;

@@ -58,19 +58,18 @@ internal sealed class CellInterruption : IDisposable
         }
     }
 
-    /// <summary>Asks for it. Returns at once; false when the cell has ended.</summary>
-    public bool Request()
+    /// <summary>Asks for it, unless the cell has ended. Returns at once.</summary>
+    public void Request()
     {
         lock (_lock)
         {
             if (_ended || IsRequested)
-                return !_ended;
+                return;
             AppDomain.CurrentDomain.FirstChanceException += RestAfterWait;
             _cancellation.Cancel();
             // Not on the pool, all of whose threads the cell may have taken.
             if (_thread is not null)
                 new Thread(TickUntilEnded) { IsBackground = true, Name = "Cell interruption" }.UnsafeStart();
-            return true;
         }
     }
 

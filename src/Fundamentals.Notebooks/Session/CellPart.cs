@@ -34,7 +34,7 @@ internal sealed partial record CellPart(string Path, string Code, string? Direct
     };
 
     private const int DeepestImport = 16;
-    private const int MostTypos = 3;
+    private const int MaxTypos = 3;
 
     /// <summary>Gets what the reader is to know of this place, or null.</summary>
     public string? Remark { get; init; }
@@ -131,7 +131,7 @@ internal sealed partial record CellPart(string Path, string Code, string? Direct
         if (Known.TryGetValue(word, out var use))
             return new CellDirectiveException(path, line, $"'{directive}' is not how {word} is used: {word} {use}.");
         var nearest = Known.Keys.MinBy(known => Distance(word, known))!;
-        var hint = Distance(word, nearest) <= MostTypos ? $" Did you mean {nearest}?" : "";
+        var hint = Distance(word, nearest) <= MaxTypos ? $" Did you mean {nearest}?" : "";
         return new CellDirectiveException(path, line, $"Unknown directive '{word}'.{hint} #!help lists them all.");
     }
 

@@ -14,7 +14,7 @@ public static class Checkpoint
     private const int TimeForWhatIsLeftBehind = 100;
 
     // Some tenths of a second, if nothing but the library's own code runs for each item.
-    private const int MostUnchecked = 100_000_000;
+    private const int MaxUnchecked = 100_000_000;
 
     // A field, since a call costs a tight loop twice its time: 2.7x rather than 1.2x.
 #pragma warning disable CA2211, MA0069
@@ -73,7 +73,7 @@ public static class Checkpoint
     public static IEnumerable<T> Bounded<T>(IEnumerable<T> source)
     {
         ArgumentNullException.ThrowIfNull(source);
-        return source.TryGetNonEnumeratedCount(out var count) && count <= MostUnchecked ? source : Checked(source);
+        return source.TryGetNonEnumeratedCount(out var count) && count <= MaxUnchecked ? source : Checked(source);
     }
 
     /// <summary>Makes an await end when the cell is interrupted, so that the finally blocks around it run.</summary>

@@ -26,7 +26,7 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
     private const string AssemblyPrefix = "Cells-";
 
     // Each link of a chain of extension properties takes a step.
-    private const int MostSteps = 32;
+    private const int MaxSteps = 32;
 
     // Versions of references, which the learner did not choose; and what is normal in a cell that is being written: a
     // variable not used yet, an async function without await.
@@ -104,7 +104,7 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
         using var symbols = new MemoryStream();
         var (compilation, emitted, checks) = Emit(number, plain, References(part), image, symbols, cancellationToken);
         var errors = emitted.Diagnostics.Where(d => d.Severity == DiagnosticSeverity.Error).ToList();
-        if (errors.Count > 0 && origin.Steps.Count < MostSteps && (dialect.UseExtensions(errors) ?? RefLocals.Enclose(part.Code, errors, Meaning)) is { } better)
+        if (errors.Count > 0 && origin.Steps.Count < MaxSteps && (dialect.UseExtensions(errors) ?? RefLocals.Enclose(part.Code, errors, Meaning)) is { } better)
             return Compile(part with { Code = better.Apply(part.Code) }, origin.Then(better), dialect, cancellationToken);
         if (errors.Count > 0)
             throw new CellCompilationException(errors.Select(origin.Trace));

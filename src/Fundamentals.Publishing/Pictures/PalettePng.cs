@@ -14,19 +14,19 @@ internal static class PalettePng
 
     /// <summary>Makes the best palette picture that is small enough.</summary>
     /// <param name="drawing">The picture in full colour.</param>
-    /// <param name="mostBytes">How many bytes it may take.</param>
+    /// <param name="maxBytes">How many bytes it may take.</param>
     /// <exception cref="PictureException">Even the plainest takes more.</exception>
-    public static byte[] Fit(Drawing drawing, int mostBytes)
+    public static byte[] Fit(Drawing drawing, int maxBytes)
     {
         byte[] png = [];
         foreach (var (scale, colors) in Tries)
         {
             png = Encode(drawing, scale, colors);
-            if (png.Length <= mostBytes)
+            if (png.Length <= maxBytes)
                 return png;
         }
 
-        throw new PictureException($"the picture of its figure takes {png.Length:N0} bytes even without sharpness and with few colours, more than {mostBytes:N0}. Draw fewer points or marks.");
+        throw new PictureException($"the picture of its figure takes {png.Length:N0} bytes even without sharpness and with few colours, more than {maxBytes:N0}. Draw fewer points or marks.");
     }
 
     private static byte[] Encode(Drawing drawing, double scale, uint colors)

@@ -17,7 +17,7 @@ public sealed class OralMessages : Protocol
 {
     private readonly string _commander;
     private readonly Command _order;
-    private readonly int _mostTraitors;
+    private readonly int _maxTraitors;
     private readonly TimeSpan _round;
     private readonly Dictionary<string, Command> _told = new(StringComparer.Ordinal);
     private DateTimeOffset _began;
@@ -26,18 +26,18 @@ public sealed class OralMessages : Protocol
     /// <param name="peers">His name, and those of the others.</param>
     /// <param name="commander">The name of the one who gives the order.</param>
     /// <param name="order">What he orders; of no meaning for the others.</param>
-    /// <param name="mostTraitors">How many traitors there may be; not negative.</param>
+    /// <param name="maxTraitors">How many traitors there may be; not negative.</param>
     /// <param name="round">More than any message takes; by default 10 ms.</param>
     /// <exception cref="ArgumentException">The commander is not one of the generals.</exception>
-    public OralMessages(Peers peers, string commander, Command order, int mostTraitors = 1, TimeSpan? round = null)
+    public OralMessages(Peers peers, string commander, Command order, int maxTraitors = 1, TimeSpan? round = null)
         : base(peers)
     {
-        ArgumentOutOfRangeException.ThrowIfNegative(mostTraitors);
+        ArgumentOutOfRangeException.ThrowIfNegative(maxTraitors);
         if (commander != Me && !Peers.Contains(commander))
             throw new ArgumentException($"The commander, '{commander}', is not one of the generals: {Me}, {string.Join(", ", Peers)}.", nameof(commander));
         _round = round ?? TimeSpan.FromMilliseconds(10);
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(_round, TimeSpan.Zero, nameof(round));
-        (_commander, _order, _mostTraitors) = (commander, order, mostTraitors);
+        (_commander, _order, _maxTraitors) = (commander, order, maxTraitors);
     }
 
     /// <summary>Gets what he does in the end; null as long as he has not decided.</summary>
@@ -52,7 +52,7 @@ public sealed class OralMessages : Protocol
         _began = Node.Now;
         if (Me == _commander)
             Tell([], _order);
-        After((_mostTraitors + 1) * _round, "decide", () =>
+        After((_maxTraitors + 1) * _round, "decide", () =>
         {
             Decision = Me == _commander ? _order : Believe([_commander]);
             Node.Note($"{Decision}".ToLowerInvariant());
@@ -66,7 +66,7 @@ public sealed class OralMessages : Protocol
             return;
 
         // The first word counts: a traitor may speak twice.
-        if (_told.TryAdd(Key(word.By), word.Order) && word.By.Count <= _mostTraitors)
+        if (_told.TryAdd(Key(word.By), word.Order) && word.By.Count <= _maxTraitors)
             Tell(word.By, word.Order);
     }
 
@@ -74,7 +74,7 @@ public sealed class OralMessages : Protocol
     private bool IsLate(Word word) => Node.Now >= _began + (word.By.Count * _round);
 
     private bool IsPossible(IReadOnlyList<string> by, string from) =>
-        by.Count > 0 && by.Count <= _mostTraitors + 1 && by[0] == _commander && by[^1] == from && !by.Contains(Me) && by.Distinct().Count() == by.Count;
+        by.Count > 0 && by.Count <= _maxTraitors + 1 && by[0] == _commander && by[^1] == from && !by.Contains(Me) && by.Distinct().Count() == by.Count;
 
     private void Tell(IReadOnlyList<string> by, Command order)
     {
@@ -85,7 +85,7 @@ public sealed class OralMessages : Protocol
     /// <summary>What the last of these generals had to say, as most tell it.</summary>
     private Command Believe(IReadOnlyList<string> by)
     {
-        if (by.Count > _mostTraitors)
+        if (by.Count > _maxTraitors)
             return Told(by);
         List<Command> all = [Told(by), .. Peers.Except(by).Select(peer => Believe([.. by, peer]))];
         return 2 * all.Count(command => command == Command.Attack) > all.Count ? Command.Attack : Command.Retreat;

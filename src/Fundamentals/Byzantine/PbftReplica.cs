@@ -137,13 +137,13 @@ public sealed class PbftReplica : Protocol
 
     /// <summary>The primary proposes.</summary>
     /// <inheritdoc cref="Vote"/>
-    public sealed record PrePrepare(int Number, string Action) : Vote(Number, Action);
+    internal sealed record PrePrepare(int Number, string Action) : Vote(Number, Action);
 
     /// <summary>A replica has got this proposal, and no other of that number.</summary>
     /// <inheritdoc cref="Vote"/>
-    public sealed record Prepare(int Number, string Action) : Vote(Number, Action);
+    internal sealed record Prepare(int Number, string Action) : Vote(Number, Action);
 
     /// <summary>A replica knows that a quorum has got this proposal.</summary>
     /// <inheritdoc cref="Vote"/>
-    public sealed record Commit(int Number, string Action) : Vote(Number, Action);
+    internal sealed record Commit(int Number, string Action) : Vote(Number, Action);
 }

@@ -93,7 +93,7 @@ internal sealed class RaftLeadership(RaftNode node)
     }
 
     /// <summary>An entry is carried out: answers who asked for it. A leader that is no member any more has done its last duty.</summary>
-    public void Answer(LogEntry entry, object answer)
+    public void Answer(RaftEntry entry, object answer)
     {
         if (_asked.Remove(entry.Index, out var request))
             node.Reply(request, answer);
@@ -117,7 +117,7 @@ internal sealed class RaftLeadership(RaftNode node)
 
     private long Log(string client, object request)
     {
-        var entry = new LogEntry(node.Log.Last.Index + 1, node.Term, client, request);
+        var entry = new RaftEntry(node.Log.Last.Index + 1, node.Term, client, request);
         node.Log.Append(entry);
 
         // Who comes back later may have another disk by then.

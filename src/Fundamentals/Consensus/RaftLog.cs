@@ -5,7 +5,7 @@ namespace Fundamentals.Consensus;
 /// <param name="Term">In which term a leader put it there.</param>
 /// <param name="Client">Who asked for it; empty if the leader itself did.</param>
 /// <param name="Request">What is asked.</param>
-public sealed record LogEntry(long Index, long Term, string Client, object Request)
+public sealed record RaftEntry(long Index, long Term, string Client, object Request)
 {
     /// <summary>Writes it as a picture shows it.</summary>
     public override string ToString() => $"{Index}: {Request} ({Term})";
@@ -44,7 +44,7 @@ public sealed record Snapshot(LogPosition Last, IReadOnlyList<string> Members, o
 /// <summary>A node's log: a snapshot of its beginning, and the entries after it.</summary>
 public sealed class RaftLog
 {
-    private readonly List<LogEntry> _entries = [];
+    private readonly List<RaftEntry> _entries = [];
 
     internal RaftLog(Snapshot snapshot) => (Snapshot, Members) = (snapshot, snapshot.Members);
 
@@ -52,7 +52,7 @@ public sealed class RaftLog
     public Snapshot Snapshot { get; private set; }
 
     /// <summary>Gets the entries that are kept, by index and without a gap; the first is the one after the snapshot.</summary>
-    public IReadOnlyList<LogEntry> Entries => _entries;
+    public IReadOnlyList<RaftEntry> Entries => _entries;
 
     /// <summary>Gets the place of the last entry.</summary>
     public LogPosition Last => _entries.Count == 0 ? Snapshot.Last : new(_entries[^1].Index, _entries[^1].Term);
@@ -66,9 +66,9 @@ public sealed class RaftLog
     /// <summary>Gets how often entries were added or taken away.</summary>
     internal long Changes { get; private set; }
 
-    internal LogEntry this[long index] => _entries[Place(index)];
+    internal RaftEntry this[long index] => _entries[Place(index)];
 
-    internal void Append(LogEntry entry)
+    internal void Append(RaftEntry entry)
     {
         Changes++;
         _entries.Add(entry);
@@ -84,7 +84,7 @@ public sealed class RaftLog
         position.Index <= Snapshot.Last.Index || (position.Index <= Last.Index && this[position.Index].Term == position.Term);
 
     /// <summary>Takes a leader's entries. Those that it has stay; from the first that differs on, its own go.</summary>
-    internal void Take(IReadOnlyList<LogEntry> entries)
+    internal void Take(IReadOnlyList<RaftEntry> entries)
     {
         foreach (var entry in entries)
         {
@@ -97,7 +97,7 @@ public sealed class RaftLog
     }
 
     /// <summary>Gets the entries from an index on, so many at most.</summary>
-    internal IReadOnlyList<LogEntry> From(long index, int count) => index > Last.Index ? [] : _entries.GetRange(Place(index), (int)Math.Min(count, Last.Index - index + 1));
+    internal IReadOnlyList<RaftEntry> From(long index, int count) => index > Last.Index ? [] : _entries.GetRange(Place(index), (int)Math.Min(count, Last.Index - index + 1));
 
     /// <summary>Puts a snapshot in the place of what it stands for. Of the other entries those stay that follow on it.</summary>
     internal void Replace(Snapshot snapshot)

@@ -45,7 +45,7 @@ internal abstract record LeaderMessage(long Term, long Beat);
 /// <param name="Before">What comes before them in its log: who does not have that cannot take them.</param>
 /// <param name="Entries">The entries.</param>
 /// <param name="Committed">Up to which index entries are committed.</param>
-internal sealed record Append(long Term, long Beat, LogPosition Before, IReadOnlyList<LogEntry> Entries, long Committed) : LeaderMessage(Term, Beat)
+internal sealed record Append(long Term, long Beat, LogPosition Before, IReadOnlyList<RaftEntry> Entries, long Committed) : LeaderMessage(Term, Beat)
 {
     public override string ToString() => Entries.Count switch
     {

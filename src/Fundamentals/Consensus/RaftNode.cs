@@ -72,7 +72,7 @@ public class RaftNode : Protocol
     private IReadOnlyList<string> Nodes => [.. Peers.Append(Me).Order(StringComparer.Ordinal)];
 
     /// <summary>Gets or sets who is told of each entry that it carries out.</summary>
-    internal Action<RaftNode, LogEntry>? Watcher { get; set; }
+    internal Action<RaftNode, RaftEntry>? Watcher { get; set; }
 
     internal RaftOptions Options { get; }
 

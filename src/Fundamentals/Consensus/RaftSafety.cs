@@ -9,8 +9,8 @@ public sealed class RaftSafety
 {
     private readonly List<Watched> _nodes = [];
     private readonly Dictionary<long, string> _leaders = [];
-    private readonly Dictionary<(long Index, long Term), (LogEntry Entry, long TermBefore)> _entries = [];
-    private readonly List<(LogEntry Entry, long Term)> _committed = [];
+    private readonly Dictionary<(long Index, long Term), (RaftEntry Entry, long TermBefore)> _entries = [];
+    private readonly List<(RaftEntry Entry, long Term)> _committed = [];
 
     /// <summary>Gets what is broken, in a sentence that begins with the property's name; null if nothing is.</summary>
     public string? Violation { get; private set; }
@@ -88,7 +88,7 @@ public sealed class RaftSafety
     }
 
     /// <summary>If a server has applied an entry at an index, no other will ever apply a different entry there.</summary>
-    private string? StateMachineSafety(RaftNode node, LogEntry entry)
+    private string? StateMachineSafety(RaftNode node, RaftEntry entry)
     {
         if (entry.Index > _committed.Count)
             _committed.Add((entry, node.Term));
@@ -117,7 +117,7 @@ public sealed class RaftSafety
     {
         public RaftNode Node => node;
 
-        public List<LogEntry> Log { get; } = [];
+        public List<RaftEntry> Log { get; } = [];
 
         public long Changes { get; private set; } = -1;
 

@@ -13,7 +13,7 @@ public sealed class PhiAccrualDetector
 {
     private readonly Queue<double> _gaps = [];
     private readonly int _memory;
-    private readonly double _leastDeviation;
+    private readonly double _minDeviation;
     private double _sum;
     private double _sumOfSquares;
     private TimeSpan? _last;
@@ -21,14 +21,14 @@ public sealed class PhiAccrualDetector
     /// <summary>Makes a detector for one other node.</summary>
     /// <param name="every">How far apart heartbeats are expected before any has come; positive.</param>
     /// <param name="memory">From how many of the last gaps it learns; at least 2. A long memory is steady, a short one follows a change.</param>
-    /// <param name="leastDeviation">The least standard deviation it assumes, lest a very regular network make it nervous; positive. Default: 10 ms.</param>
-    public PhiAccrualDetector(TimeSpan every, int memory = 1000, TimeSpan? leastDeviation = null)
+    /// <param name="minDeviation">The least standard deviation it assumes, lest a very regular network make it nervous; positive. Default: 10 ms.</param>
+    public PhiAccrualDetector(TimeSpan every, int memory = 1000, TimeSpan? minDeviation = null)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(every, TimeSpan.Zero);
         ArgumentOutOfRangeException.ThrowIfLessThan(memory, 2);
         _memory = memory;
-        _leastDeviation = (leastDeviation ?? TimeSpan.FromMilliseconds(10)).TotalSeconds;
-        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(_leastDeviation, 0, nameof(leastDeviation));
+        _minDeviation = (minDeviation ?? TimeSpan.FromMilliseconds(10)).TotalSeconds;
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(_minDeviation, 0, nameof(minDeviation));
         Remember(0.75 * every.TotalSeconds);
         Remember(1.25 * every.TotalSeconds);
     }
@@ -78,7 +78,7 @@ public sealed class PhiAccrualDetector
 
     private double Mean => _sum / _gaps.Count;
 
-    private double Deviation => Math.Max(_leastDeviation, Math.Sqrt(Math.Max(0, (_sumOfSquares / _gaps.Count) - (Mean * Mean))));
+    private double Deviation => Math.Max(_minDeviation, Math.Sqrt(Math.Max(0, (_sumOfSquares / _gaps.Count) - (Mean * Mean))));
 
     private void Remember(double gap)
     {

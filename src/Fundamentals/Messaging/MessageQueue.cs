@@ -31,7 +31,7 @@ public sealed class MessageQueue : Protocol
         _options = options ?? new QueueOptions();
     }
 
-    /// <summary>Gets what was handed out <see cref="QueueOptions.MostDeliveries"/> times and never acknowledged, oldest first.</summary>
+    /// <summary>Gets what was handed out <see cref="QueueOptions.MaxDeliveries"/> times and never acknowledged, oldest first.</summary>
     public IReadOnlyList<object> DeadLetters => _deadLetters;
 
     /// <inheritdoc/>
@@ -72,7 +72,7 @@ public sealed class MessageQueue : Protocol
     private void TakeBack(Held held)
     {
         held.IsOut = false;
-        if (held.Deliveries >= _options.MostDeliveries && _held.Remove(held))
+        if (held.Deliveries >= _options.MaxDeliveries && _held.Remove(held))
             _deadLetters.Add(held.Body);
         HandOut();
     }
@@ -99,7 +99,7 @@ public sealed record QueueOptions
     public int AtOnce { get; init => field = Require.AtLeastOne(value, nameof(AtOnce)); } = 1;
 
     /// <summary>Gets how often a message is handed out before it is put among the dead letters; at least 1. Default: without end.</summary>
-    public int MostDeliveries { get; init => field = Require.AtLeastOne(value, nameof(MostDeliveries)); } = int.MaxValue;
+    public int MaxDeliveries { get; init => field = Require.AtLeastOne(value, nameof(MaxDeliveries)); } = int.MaxValue;
 }
 
 /// <summary>Asks a queue to take a message. It answers <see cref="Published"/>.</summary>

@@ -9,7 +9,7 @@ namespace Fundamentals.Serving;
 /// <remarks>
 /// A server that does not answer a health check in time is down until it answers one. Outlier ejection is that of Envoy,
 /// without its growing times: after some failures in a row a server gets no requests for a while. Whatever the failures,
-/// <see cref="MostEjected"/> of the servers go at most: if most of them fail, the fault is probably not theirs, and the rest
+/// <see cref="MaxEjected"/> of the servers go at most: if most of them fail, the fault is probably not theirs, and the rest
 /// would break under the load. Promise: when faults are over every request is served, from the next health check on.
 /// </remarks>
 public sealed class LoadBalancer : Protocol
@@ -41,7 +41,7 @@ public sealed class LoadBalancer : Protocol
     public TimeSpan EjectFor { get; init; } = TimeSpan.FromSeconds(30);
 
     /// <summary>Gets which share of the servers may be ejected at a time, from 0 to 1. Default: half of them.</summary>
-    public double MostEjected { get; init => field = Require.Probability(value, nameof(MostEjected)); } = 0.5;
+    public double MaxEjected { get; init => field = Require.Probability(value, nameof(MaxEjected)); } = 0.5;
 
     /// <summary>Gets what it knows of a server.</summary>
     /// <param name="server">The server's name.</param>
@@ -80,7 +80,7 @@ public sealed class LoadBalancer : Protocol
         {
             server.UnderWay--;
             server.FailuresInARow = answer == HttpStatusCode.OK ? 0 : server.FailuresInARow + 1;
-            if (server.FailuresInARow >= EjectAfter && !server.IsEjected && _backends.Count(backend => backend.IsEjected) + 1 <= MostEjected * _backends.Length)
+            if (server.FailuresInARow >= EjectAfter && !server.IsEjected && _backends.Count(backend => backend.IsEjected) + 1 <= MaxEjected * _backends.Length)
                 Eject(server);
             Reply(message, answer);
         }

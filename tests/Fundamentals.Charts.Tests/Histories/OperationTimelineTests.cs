@@ -66,7 +66,7 @@ public sealed class OperationTimelineTests
     {
         var history = History.Of(Enumerable.Range(0, 200).Select(i => Operation.Write("a", "x", i, 2 * i, (2 * i) + 1)));
 
-        Assert.Equal(25, Trace(OperationTimeline.Of(history, mostOperations: 25), "answered")["x"]!.AsArray().Count);
+        Assert.Equal(25, Trace(OperationTimeline.Of(history, maxOperations: 25), "answered")["x"]!.AsArray().Count);
     }
 
     [Fact]

@@ -37,7 +37,7 @@ public sealed class RendezvousChartTests
 
     [Fact]
     public void Of_MoreKeysThanFit_DrawsTheFirst() =>
-        Assert.Equal(RendezvousChart.MostKeys, Figure.Parse(RendezvousChart.Of(Nodes, Figure.TenThousand))["data"]![0]!["y"]!.AsArray().Count);
+        Assert.Equal(RendezvousChart.MaxKeys, Figure.Parse(RendezvousChart.Of(Nodes, Figure.TenThousand))["data"]![0]!["y"]!.AsArray().Count);
 
     [Fact]
     public void Of_NothingToDraw_SaysWhatIsMissing()

@@ -82,7 +82,7 @@ public sealed class RingChartTests
         var picture = RingChart.Of(Figure.Ring(10), Figure.TenThousand);
 
         var keys = Figure.Parse(picture)["data"]!.AsArray().Single(trace => trace!["name"]?.Text() == "keys")!;
-        Assert.Equal(RingChart.MostKeys, keys["theta"]!.AsArray().Count);
+        Assert.Equal(RingChart.MaxKeys, keys["theta"]!.AsArray().Count);
         Assert.EndsWith("The first 500 are drawn.", picture.AltText);
     }
 

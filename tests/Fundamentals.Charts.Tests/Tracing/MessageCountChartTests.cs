@@ -47,7 +47,7 @@ public sealed class MessageCountChartTests
 
         var bars = Figure.Parse(MessageCountChart.Of(sim.Trace, MessageGrouping.Link))["data"]![0]!;
 
-        Assert.Equal(MessageCountChart.MostBars, bars["y"]!.AsArray().Count);
+        Assert.Equal(MessageCountChart.MaxBars, bars["y"]!.AsArray().Count);
         Assert.Equal(("11 others", 11), (bars["y"]![19].Text(), bars["x"]![19]!.GetValue<int>()));
     }
 

@@ -118,7 +118,7 @@ public sealed class SpaceTimeChartTests
     [Fact]
     public void Drops_OfACluster_NeverEndOnALineTheyDoNotReach()
     {
-        var picture = SpaceTimeChart.Of(Cluster.Run(1000).Trace, options: new SpaceTimeOptions { MostMessages = 1000 });
+        var picture = SpaceTimeChart.Of(Cluster.Run(1000).Trace, options: new SpaceTimeOptions { MaxMessages = 1000 });
         var down = Flights.Of(Cluster.Run(1000).Trace).Count(flight => flight.Dropped?.Reason is DropReason.Down);
 
         Assert.Equal(down, Crosses(picture).Count(point => Math.Abs(point.Line - Math.Round(point.Line)) < 0.05));
@@ -173,7 +173,7 @@ public sealed class SpaceTimeChartTests
     }
 
     [Fact]
-    public void MostMessages_OfMany_IsAnnounced()
+    public void MaxMessages_OfMany_IsAnnounced()
     {
         var trace = Cluster.Run(3000).Trace;
         var all = Flights.Of(trace).Count;
@@ -190,9 +190,9 @@ public sealed class SpaceTimeChartTests
     }
 
     [Fact]
-    public void MostLines_OfMany_IsAnnounced()
+    public void MaxLines_OfMany_IsAnnounced()
     {
-        var picture = SpaceTimeChart.Of(Cluster.Run().Trace, options: new SpaceTimeOptions { MostLines = 3 });
+        var picture = SpaceTimeChart.Of(Cluster.Run().Trace, options: new SpaceTimeOptions { MaxLines = 3 });
 
         Assert.Equal(3, Texts(Layout(picture)["yaxis"]!["ticktext"]).Count);
         Assert.Contains("Shows 3 of 5 nodes and clients.", picture.AltText);
@@ -268,7 +268,7 @@ public sealed class SpaceTimeChartTests
 
         Assert.Contains("The trace is off", Assert.Throws<ArgumentException>(() => SpaceTimeChart.Of(off.Trace)).Message);
         Assert.Contains("Nothing has happened", Assert.Throws<ArgumentException>(() => SpaceTimeChart.Of(new Simulation(seed: 1).Trace)).Message);
-        Assert.Throws<ArgumentOutOfRangeException>(() => SpaceTimeChart.Of(TwoNodeStore.Run().Trace, options: new SpaceTimeOptions { MostMessages = 0 }));
+        Assert.Throws<ArgumentOutOfRangeException>(() => SpaceTimeChart.Of(TwoNodeStore.Run().Trace, options: new SpaceTimeOptions { MaxMessages = 0 }));
     }
 
     private static double LineOf(string name) => Array.IndexOf(["alice", "left", "right"], name);

@@ -33,14 +33,14 @@ public sealed class SizeOfAQuorumTests() : AnswerTests<Func<int, int, int>>(Chap
     [InlineData(6, 1, 4)]
     public void Solution_AnyTwoQuorumsShareAnHonestReplica(int replicas, int liars, int quorum)
     {
-        int LeastShared(int size)
+        int MinShared(int size)
         {
             uint[] sets = [.. Enumerable.Range(0, 1 << replicas).Select(set => (uint)set).Where(set => BitOperations.PopCount(set) == size)];
             return sets.Min(one => sets.Min(other => BitOperations.PopCount(one & other)));
         }
 
-        Assert.True(LeastShared(quorum) > liars);
-        Assert.False(LeastShared(quorum - 1) > liars);
+        Assert.True(MinShared(quorum) > liars);
+        Assert.False(MinShared(quorum - 1) > liars);
         Assert.Equal(quorum, RightAnswers[0](replicas, liars));
     }
 }

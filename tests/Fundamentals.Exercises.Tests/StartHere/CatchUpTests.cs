@@ -72,7 +72,7 @@ public sealed class CatchUpTests() : AnswerTests<Func<string, CatchUpAnswer>>(Ch
                 Thread.SpinWait(100);
         }
 
-        var result = Chapter00.CatchUp.Check(Make(other => new Waiting(other, Loop)), Within(mostWork: 20, int.MaxValue));
+        var result = Chapter00.CatchUp.Check(Make(other => new Waiting(other, Loop)), Within(maxWork: 20, int.MaxValue));
         Volatile.Write(ref isOver, true);
 
         Assert.Contains("is in a loop that never ends", result.Message);
@@ -82,12 +82,12 @@ public sealed class CatchUpTests() : AnswerTests<Func<string, CatchUpAnswer>>(Ch
     [Fact]
     public void Check_SleepsUntilConfirmed_SaysSo() => Assert.Contains(
         "Set a timer with node.SetTimer",
-        Chapter00.CatchUp.Check(Make(other => new Waiting(other, _ => Thread.Sleep(200))), Within(int.MaxValue, mostWaits: 20)).Message);
+        Chapter00.CatchUp.Check(Make(other => new Waiting(other, _ => Thread.Sleep(200))), Within(int.MaxValue, maxWaits: 20)).Message);
 
     private static Func<string, CatchUpAnswer> Make(Func<string, IStateMachine> store) =>
         other => new CatchUpAnswer(store(other), (key, value) => new Write(key, value), key => new Read(key));
 
-    private CheckOptions Within(int mostWork, int mostWaits) => base.Options with { Thread = new AnswerThread(() => { }, mostWork, mostWaits) };
+    private CheckOptions Within(int maxWork, int maxWaits) => base.Options with { Thread = new AnswerThread(() => { }, maxWork, maxWaits) };
 
     private sealed class SendsInALoop(string other) : PatientStore(other)
     {

@@ -25,8 +25,8 @@ public sealed class WhatToShowTests() : AnswerTests<Func<IReadOnlyList<PagePart>
         ("without a part that it cannot do without … expected: [], no page", parts => parts.Select(Word)),
         ("copies that are too old", parts => Page(parts, part => !part.Answered && part.CopyAge is not null ? "cached" : Word(part))),
         ("prefers the default", parts => Page(parts, part => !part.Answered && part.HasDefault ? "default" : Word(part))),
-        ("though there is a fresh answer", parts => Page(parts, part => part.CopyAge <= part.MostAge ? "cached" : Word(part))),
-        ("exactly as old as it may be", parts => Page(parts, part => !part.Answered && part.CopyAge == part.MostAge ? part.HasDefault ? "default" : "unavailable" : Word(part))),
+        ("though there is a fresh answer", parts => Page(parts, part => part.CopyAge <= part.MaxAge ? "cached" : Word(part))),
+        ("exactly as old as it may be", parts => Page(parts, part => !part.Answered && part.CopyAge == part.MaxAge ? part.HasDefault ? "default" : "unavailable" : Word(part))),
         ("as soon as an essential part does not answer", parts => parts.Any(part => part.IsEssential && !part.Answered) ? [] : Page(parts, Word)),
         ("This is not what the page should show", parts => parts.Select(_ => "fresh")),
         ("returned null", _ => null!),
@@ -36,5 +36,5 @@ public sealed class WhatToShowTests() : AnswerTests<Func<IReadOnlyList<PagePart>
         parts.Any(part => part.IsEssential && word(part) == "unavailable") ? [] : parts.Select(word);
 
     private static string Word(PagePart part) =>
-        part.Answered ? "fresh" : part.CopyAge <= part.MostAge ? "cached" : part.HasDefault ? "default" : "unavailable";
+        part.Answered ? "fresh" : part.CopyAge <= part.MaxAge ? "cached" : part.HasDefault ? "default" : "unavailable";
 }

@@ -97,7 +97,7 @@ public sealed class SpanRecorderTests
     {
         var simulation = new Simulation(1);
         using var recorder = simulation.RecordSpans();
-        simulation.AddNode("queue", new MessageQueue("consumer", new QueueOptions { MostDeliveries = 1 }));
+        simulation.AddNode("queue", new MessageQueue("consumer", new QueueOptions { MaxDeliveries = 1 }));
         simulation.AddNode("consumer", new TracedConsumer(recorder));
         simulation.AddClient("c", async client =>
         {

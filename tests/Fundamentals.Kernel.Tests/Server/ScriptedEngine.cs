@@ -11,24 +11,20 @@ namespace Fundamentals.Kernel.Tests.Server;
 /// </summary>
 internal sealed class ScriptedEngine(Func<string, bool, string> readLine) : ICellEngine
 {
-    private TaskCompletionSource _interrupted = new(TaskCreationOptions.RunContinuationsAsynchronously);
-
     public static Task<ICellEngine> StartAsync(Func<string, bool, string> readLine) => Task.FromResult<ICellEngine>(new ScriptedEngine(readLine));
 
-    public async Task<CellResult> RunAsync(string code, int cellNumber, Action<CellOutput> emit)
+    public async Task<CellResult> RunAsync(string code, int cellNumber, Action<CellOutput> emit, CancellationToken interrupt)
     {
         ErrorOutput? error = null;
         foreach (var line in code.Split('\n', StringSplitOptions.RemoveEmptyEntries))
         {
-            error = await RunLineAsync(line, cellNumber, emit);
+            error = await RunLineAsync(line, cellNumber, emit, interrupt);
             if (error is not null)
                 break;
         }
 
         return new CellResult(error);
     }
-
-    public void Interrupt() => _interrupted.TrySetResult();
 
     public (Completeness Answer, string Indent) CheckCompleteness(string code) => code switch
     {
@@ -44,7 +40,7 @@ internal sealed class ScriptedEngine(Func<string, bool, string> readLine) : ICel
     public Task<Inspection> InspectAsync(string code, int position, int detail) => Task.FromResult(new Inspection(
         position == 0 ? null : MimeBundle.FromText(string.Create(CultureInfo.InvariantCulture, $"{code[..position]} {detail}"))));
 
-    private async Task<ErrorOutput?> RunLineAsync(string line, int cellNumber, Action<CellOutput> emit)
+    private async Task<ErrorOutput?> RunLineAsync(string line, int cellNumber, Action<CellOutput> emit, CancellationToken interrupt)
     {
         var (word, argument) = line.Split(' ', 2) is [var first, var second] ? (first, second) : (line, "");
         switch (word)
@@ -76,8 +72,7 @@ internal sealed class ScriptedEngine(Func<string, bool, string> readLine) : ICel
                 throw new InvalidOperationException("The engine broke.");
             case "block":
                 emit(new StreamOutput(StreamName.Stdout, "blocking\n"));
-                await _interrupted.Task;
-                _interrupted = new(TaskCreationOptions.RunContinuationsAsynchronously);
+                await Task.Delay(Timeout.Infinite, interrupt).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
                 return Fail("Interrupted", "The cell was interrupted.");
             case "fail":
                 return Fail("Failure", string.Create(CultureInfo.InvariantCulture, $"{argument} in cell {cellNumber}"));

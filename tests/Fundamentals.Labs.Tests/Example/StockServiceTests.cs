@@ -1,5 +1,4 @@
 using Fundamentals.Checkers;
-using Fundamentals.Labs.Systems;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Labs.Tests.Example;

@@ -1,7 +1,6 @@
 using System.Diagnostics;
 using System.Net.NetworkInformation;
 using System.Runtime.CompilerServices;
-using Fundamentals.Labs.Systems;
 
 namespace Fundamentals.Labs.Tests.Servers;
 

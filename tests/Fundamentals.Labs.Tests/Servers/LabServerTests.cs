@@ -1,7 +1,5 @@
 using System.Net;
 using System.Net.Sockets;
-using Fundamentals.Labs.Servers;
-using Fundamentals.Labs.Systems;
 using Fundamentals.Labs.Tests.Networking;
 
 namespace Fundamentals.Labs.Tests.Servers;

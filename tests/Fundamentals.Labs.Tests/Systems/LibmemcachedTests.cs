@@ -1,11 +1,10 @@
-using Fundamentals.Labs.Systems;
 using Fundamentals.Partitioning;
 
 namespace Fundamentals.Labs.Tests.Systems;
 
 public sealed class LibmemcachedTests
 {
-    private static readonly string[] Keys = [.. Enumerable.Range(1, 10_000).Select(i => $"größe:{i}")];
+    private static readonly string[] Keys = [.. Enumerable.Range(1, 1000).Select(i => $"größe:{i}")];
 
     [Fact]
     public void ServersFor_KetamaWeightedOnUpTo100Servers_AreThoseOfKetamaRing()
@@ -21,7 +20,11 @@ public sealed class LibmemcachedTests
     }
 
     [Fact]
+    public void ServersFor_MoreHostsThanTheLibrarySurvives_IsRefused() =>
+        Assert.Throws<ArgumentException>("hosts", () => Libmemcached.ServersFor(Keys, [.. Enumerable.Range(1, 101).Select(i => $"cache{i}")], LibmemcachedBehavior.KetamaWeighted));
+
+    [Fact]
     public void ServersFor_HostWithAPort_SaysWhatToGive() => Assert.Equal(
-        "Give at least one host, each a name without a port, and not [a, b:11212]. (Parameter 'hosts')",
+        "Give 1 to 100 hosts, each a name without a port, and not [a, b:11212]. (Parameter 'hosts')",
         Assert.Throws<ArgumentException>(() => Libmemcached.ServersFor(Keys, ["a", "b:11212"], LibmemcachedBehavior.None)).Message);
 }

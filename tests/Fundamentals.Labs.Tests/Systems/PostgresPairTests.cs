@@ -1,4 +1,3 @@
-using Fundamentals.Labs.Systems;
 using Npgsql;
 
 namespace Fundamentals.Labs.Tests.Systems;

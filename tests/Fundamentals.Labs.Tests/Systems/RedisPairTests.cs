@@ -1,4 +1,3 @@
-using Fundamentals.Labs.Systems;
 using StackExchange.Redis;
 
 namespace Fundamentals.Labs.Tests.Systems;

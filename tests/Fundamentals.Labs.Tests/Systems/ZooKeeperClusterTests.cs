@@ -1,5 +1,3 @@
-using Fundamentals.Labs.Systems;
-
 namespace Fundamentals.Labs.Tests.Systems;
 
 public sealed class ZooKeeperClusterTests

@@ -103,10 +103,11 @@ public sealed class LanguageTests : IDisposable
     public async Task Complete_WhileACellRuns_Answers()
     {
         await _session.ValueAsync("var gate = new TaskCompletionSource(); var name = \"x\";");
-        var run = _session.Session.RunAsync("await gate.Task;", 2, _ => { });
+        using var interrupt = new CancellationTokenSource();
+        var run = _session.Session.RunAsync("await gate.Task;", 2, _ => { }, interrupt.Token);
         Assert.Equal(["Trim", "TrimEnd", "TrimStart"], (await CompleteAsync("name.Trim|")).Items.Select(item => item.Text));
         Assert.False(run.IsCompleted);
-        _session.Session.Interrupt();
+        interrupt.Cancel();
         await run;
     }
 

@@ -36,14 +36,15 @@ public sealed class CellThreadTests : IDisposable
     {
         await _session.ValueAsync("var kept = 1;");
         var started = new TaskCompletionSource();
+        using var interrupt = new CancellationTokenSource();
         var run = _session.Session.RunAsync(code, 2, output =>
         {
             if (output is StreamOutput)
                 started.TrySetResult();
-        });
+        }, interrupt.Token);
         await started.Task.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
         // The cell is about to wait; an interrupt that comes a moment early must stop it just the same.
-        _session.Session.Interrupt();
+        interrupt.Cancel();
         var result = await run.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
         Assert.Equal("Interrupted", result.Error!.Name);
         Assert.Equal("1", await _session.ValueAsync("kept"));

@@ -53,13 +53,14 @@ public sealed class InterruptTests : IDisposable
         for (var i = 0; i < count; i++)
         {
             var code = Cells[i % Cells.Length];
-            var run = _session.Session.RunAsync(code, i, _ => { });
+            using var interrupt = new CancellationTokenSource();
+            var run = _session.Session.RunAsync(code, i, _ => { }, interrupt.Token);
             // The moment is what this test is about: from before the cell is compiled to long after it has started.
             await Task.Delay(moments.Next(60), TestContext.Current.CancellationToken);
             if (run.IsCompleted)
                 Assert.Fail($"{code} ended by itself: {string.Join('\n', (await run).Error?.Traceback ?? [])}");
             var asked = Stopwatch.GetTimestamp();
-            _session.Session.Interrupt();
+            interrupt.Cancel();
             if (await Task.WhenAny(run, Task.Delay(Patience.Limit, TestContext.Current.CancellationToken)) != run)
                 Assert.Fail($"{code} does not stop.");
             Assert.True((await run).Error is { Name: "Interrupted" }, $"{code}: {(await run).Error}");
@@ -75,12 +76,12 @@ public sealed class InterruptTests : IDisposable
     {
         using var session = new SessionUnderTest();
         // The new session is still starting: none of these has begun.
-        var first = session.Session.RunAsync("while (true) { }", 1, _ => { });
+        using var interrupt = new CancellationTokenSource();
+        var first = session.Session.RunAsync("while (true) { }", 1, _ => { }, interrupt.Token);
         var second = session.Session.RunAsync("2", 2, _ => { });
-        session.Session.Interrupt();
+        interrupt.Cancel();
         Assert.Equal("Interrupted", (await first.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken)).Error?.Name);
         Assert.Null((await second.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken)).Error);
-        session.Session.Interrupt();
         Assert.Equal("3", await session.ValueAsync("3"));
     }
 
@@ -188,13 +189,14 @@ public sealed class InterruptTests : IDisposable
     private async Task<ErrorOutput> InterruptAsync(string code, List<CellOutput>? outputs = null)
     {
         var started = new TaskCompletionSource();
+        using var interrupt = new CancellationTokenSource();
         var run = _session.Session.RunAsync(code, 9, output =>
         {
             outputs?.Add(output);
             started.TrySetResult();
-        });
+        }, interrupt.Token);
         await started.Task.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
-        _session.Session.Interrupt();
+        interrupt.Cancel();
         return (await run.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken)).Error!;
     }
 

@@ -46,13 +46,13 @@ public sealed class OralMessagesTests
 
     [Fact]
     public void Decisions_OfSevenWithTwoTraitorsWhoAlsoKeepSilentStammerAndDelay_KeepThePromise() =>
-        Assert.Null(Seeds.FirstWrong(Sweep.Of(AtMost), seed => WhatIsWrong(seed, generals: 7, mostTraitors: 2)));
+        Assert.Null(Seeds.FirstWrong(Sweep.Of(AtMost), seed => WhatIsWrong(seed, generals: 7, maxTraitors: 2)));
 
     [Theory]
     [InlineData(6, 2)]
     [InlineData(7, 1)]
-    public void Decisions_WithAGeneralOrARoundTooFew_BreakThePromise(int generals, int mostTraitors) =>
-        Assert.NotNull(Seeds.FirstWrong(AtMost, seed => WhatIsWrong(seed, generals, mostTraitors)));
+    public void Decisions_WithAGeneralOrARoundTooFew_BreakThePromise(int generals, int maxTraitors) =>
+        Assert.NotNull(Seeds.FirstWrong(AtMost, seed => WhatIsWrong(seed, generals, maxTraitors)));
 
     [Fact]
     public void Decisions_WhereTheCommanderSpeaksTooLateToBePassedOn_AreTheSame()
@@ -70,7 +70,7 @@ public sealed class OralMessagesTests
     {
         var peers = new Peers("ann", ["bob"]);
         Assert.StartsWith("The commander, 'eve', is not one of the generals: ann, bob.", Assert.Throws<ArgumentException>(() => new OralMessages(peers, "eve", Command.Attack)).Message);
-        Assert.Throws<ArgumentOutOfRangeException>(() => new OralMessages(peers, "ann", Command.Attack, mostTraitors: -1));
+        Assert.Throws<ArgumentOutOfRangeException>(() => new OralMessages(peers, "ann", Command.Attack, maxTraitors: -1));
         Assert.Throws<ArgumentOutOfRangeException>(() => new OralMessages(peers, "ann", Command.Attack, round: TimeSpan.Zero));
         Assert.StartsWith("A campaign needs a commander", Assert.Throws<ArgumentException>(() => new Campaign(["ann"], Command.Attack, [], _ => default)).Message);
         Assert.StartsWith("The traitor 'eve' is not one of the generals: ann, bob.", Assert.Throws<ArgumentException>(() => new Campaign(["ann", "bob"], Command.Attack, ["eve"], _ => default)).Message);
@@ -98,12 +98,12 @@ public sealed class OralMessagesTests
     private static int Number(IReadOnlyList<Command> heard) => heard.Aggregate(0, (all, command) => (2 * all) + (int)command);
 
     /// <summary>Two traitors do by chance all that can be done to messages; those of the others take their time.</summary>
-    private static string? WhatIsWrong(ulong seed, int generals, int mostTraitors)
+    private static string? WhatIsWrong(ulong seed, int generals, int maxTraitors)
     {
         var random = new RandomStream(seed, "traitors");
         List<string> names = [.. Names.Take(generals)];
         string[] traitors = [names[random.Next(generals)], names[random.Next(generals)]];
-        var all = Run(new Simulation(seed, new SimulationOptions { Link = new LinkOptions { Latency = Latency.Uniform(1.Milliseconds, 9.Milliseconds) } }), generals, mostTraitors, simulation =>
+        var all = Run(new Simulation(seed, new SimulationOptions { Link = new LinkOptions { Latency = Latency.Uniform(1.Milliseconds, 9.Milliseconds) } }), generals, maxTraitors, simulation =>
             simulation.Network.Install(message => !traitors.Contains(message.From) ? null : random.Next(10) switch
             {
                 0 => Ruling.Drop("silent"),
@@ -118,12 +118,12 @@ public sealed class OralMessagesTests
         return loyal.Distinct().Count() == 1 ? null : $"{string.Join(" and ", traitors)} lie, and the loyal do {string.Join(", ", loyal)}";
     }
 
-    private static List<OralMessages> Run(Simulation simulation, int generals, int mostTraitors, Action<Simulation> prepare)
+    private static List<OralMessages> Run(Simulation simulation, int generals, int maxTraitors, Action<Simulation> prepare)
     {
         var all = new List<OralMessages>();
         simulation.AddNodes(Names[..generals], peers =>
         {
-            all.Add(new OralMessages(peers, "commander", Command.Attack, mostTraitors));
+            all.Add(new OralMessages(peers, "commander", Command.Attack, maxTraitors));
             return all[^1];
         });
         prepare(simulation);

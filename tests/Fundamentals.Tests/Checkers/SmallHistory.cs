@@ -39,7 +39,7 @@ internal sealed record Step(int Process, int Request, int Key, int Gap, int Dura
 internal static class SmallHistory
 {
     private const int MaxOperations = 6;
-    private const int LeastChange = 4; // of 0 to 9
+    private const int MinChange = 4; // of 0 to 9
 
     private static readonly Gen<Step> AnyStep =
         Gen.Select(Gen.Int[0, 2], Gen.Int[0, 9], Gen.Int[0, 3], Gen.Int[0, 2], Gen.Int[0, 6], Gen.Int[0, 6], Gen.Int[0, 9], Gen.Int[0, 9],
@@ -100,7 +100,7 @@ internal static class SmallHistory
 
         for (var i = 0; i < steps.Length; i++)
         {
-            if (steps[i].Change > LeastChange && HasAnswer(operations[i]))
+            if (steps[i].Change > MinChange && HasAnswer(operations[i]))
                 operations[i] = operations[i] with { Output = Other(subject, operations[i], steps[i].Change) };
         }
 

@@ -75,7 +75,7 @@ public sealed class PhiAccrualDetectorTests
 
         Assert.Throws<ArgumentOutOfRangeException>(() => new PhiAccrualDetector(TimeSpan.Zero));
         Assert.Throws<ArgumentOutOfRangeException>(() => new PhiAccrualDetector(1.Seconds, memory: 1));
-        Assert.Throws<ArgumentOutOfRangeException>(() => new PhiAccrualDetector(1.Seconds, leastDeviation: TimeSpan.Zero));
+        Assert.Throws<ArgumentOutOfRangeException>(() => new PhiAccrualDetector(1.Seconds, minDeviation: TimeSpan.Zero));
         Assert.Throws<ArgumentOutOfRangeException>(() => detector.TimeoutAt(0));
         Assert.Throws<ArgumentOutOfRangeException>(() => detector.TimeoutAt(double.NaN));
         Assert.Throws<ArgumentOutOfRangeException>(() => detector.Heartbeat(0.5.Seconds));

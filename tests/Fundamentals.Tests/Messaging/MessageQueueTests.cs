@@ -25,7 +25,7 @@ public sealed class MessageQueueTests
     public void DeadLetters_MessageThatIsNeverAcknowledged_IsThereAndTheNextOneComes()
     {
         var simulation = new Simulation(seed: 1);
-        var (queue, consumer) = (new MessageQueue("consumer", new QueueOptions { MostDeliveries = 3 }), new Consumer(body => body is not "bad"));
+        var (queue, consumer) = (new MessageQueue("consumer", new QueueOptions { MaxDeliveries = 3 }), new Consumer(body => body is not "bad"));
         Add(simulation, queue, consumer);
         simulation.AddClient("shop", async shop =>
         {
@@ -44,7 +44,7 @@ public sealed class MessageQueueTests
     {
         Assert.Equal("AcknowledgeWithin", Assert.Throws<ArgumentOutOfRangeException>(() => new QueueOptions { AcknowledgeWithin = TimeSpan.Zero }).ParamName);
         Assert.Equal("AtOnce", Assert.Throws<ArgumentOutOfRangeException>(() => new QueueOptions { AtOnce = 0 }).ParamName);
-        Assert.Equal("MostDeliveries", Assert.Throws<ArgumentOutOfRangeException>(() => new QueueOptions { MostDeliveries = 0 }).ParamName);
+        Assert.Equal("MaxDeliveries", Assert.Throws<ArgumentOutOfRangeException>(() => new QueueOptions { MaxDeliveries = 0 }).ParamName);
         Assert.Throws<ArgumentException>(() => new MessageQueue(""));
     }
 
@@ -62,7 +62,7 @@ public sealed class MessageQueueTests
         return !first.SequenceEqual(first.Order());
     }
 
-    /// <summary>Publishes ten messages while the network loses and doubles, and queue and consumer crash and are cut off; then all is well for a while.</summary>
+    /// <summary>Publishes ten messages while the network loses and duplicates, and queue and consumer crash and are cut off; then all is well for a while.</summary>
     private static (List<int> Confirmed, Consumer Consumer) Run(ulong seed, QueueOptions options)
     {
         var link = new LinkOptions { Latency = Latency.Exponential(5.Milliseconds), Loss = 0.1, Duplication = 0.1 };

@@ -142,19 +142,22 @@ public sealed class AvailableReplicaTests
     public void Gossip_ThatIsLost_IsSentAgainUntilAcknowledgedAndThenNoMore()
     {
         var (simulation, store) = World(new AvailableOptions { PassOn = false });
-        simulation.Network.Install(message => message.Body is Gossip && message.To == "oslo" && simulation.Now < 350.Milliseconds ? Ruling.Drop("lost") : null);
+        var lost = 0;
+        simulation.Network.Install(message => message.Body is Gossip && message.To == "oslo" && lost++ < 3 ? Ruling.Drop("lost") : null);
         store.AddClient("ann", "paris", async ann => await ann.Write("cart", "1 book"));
 
         simulation.RunUntilIdle();
 
+        var (written, interval, roundTrip) = (1.Milliseconds, 100.Milliseconds, 2.Milliseconds);
+        TimeSpan Round(int number) => written + (number * interval);
         Assert.Equal(
-            ["101 tokyo", "101 oslo", "201 oslo", "301 oslo", "401 oslo"],
-            simulation.Trace.Messages<Gossip>().Only(TraceKind.Send).Events.Select(happened => $"{happened.At.TotalMilliseconds} {happened.Message!.To}"));
-        Assert.Equal(403.Milliseconds, simulation.Trace.Messages<GossipReceived>().Events[^1].At);
+            [(Round(1), "tokyo"), (Round(1), "oslo"), (Round(2), "oslo"), (Round(3), "oslo"), (Round(4), "oslo")],
+            simulation.Trace.Messages<Gossip>().Only(TraceKind.Send).Events.Select(sent => (sent.At, sent.Message!.To)));
+        Assert.Equal(Round(4) + roundTrip, simulation.Trace.Messages<GossipReceived>().Events[^1].At);
     }
 
     [Fact]
-    public void Write_ThatTheNetworkDoubles_TakesEffectOnce()
+    public void Write_ThatTheNetworkDuplicates_TakesEffectOnce()
     {
         var (simulation, store) = World();
         simulation.Network.Install(message => message.Body is WriteRequest { Value: "1 book" } ? Ruling.Duplicate(50.Milliseconds) : null);

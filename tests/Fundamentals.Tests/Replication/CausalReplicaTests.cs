@@ -83,7 +83,7 @@ public sealed class CausalReplicaTests
     }
 
     [Fact]
-    public void Writes_ThatAreLostOrDoubled_AreSentAgainUntilAcknowledgedAndShownOnce()
+    public void Writes_ThatAreLostOrDuplicated_AreSentAgainUntilAcknowledgedAndShownOnce()
     {
         var (simulation, store) = World();
         simulation.Network.Install(message => message switch

@@ -131,7 +131,7 @@ public sealed class MajorityReplicaTests
     }
 
     [Fact]
-    public void Write_ThatTheNetworkDoubles_TakesEffectOnce()
+    public void Write_ThatTheNetworkDuplicates_TakesEffectOnce()
     {
         var (simulation, store) = World();
         simulation.Network.Install(message => message.Body is WriteRequest { Value: "1 book" } ? Ruling.Duplicate(50.Milliseconds) : null);

@@ -99,7 +99,7 @@ public sealed class PrimaryReplicaTests
     }
 
     [Fact]
-    public void Write_ThatTheNetworkDoublesOrThatIsPassedOnAgain_IsLoggedOnce()
+    public void Write_ThatTheNetworkDuplicatesOrThatIsPassedOnAgain_IsLoggedOnce()
     {
         var (simulation, store) = World();
         simulation.Network.Install(message => message.Body switch

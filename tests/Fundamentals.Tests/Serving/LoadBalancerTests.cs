@@ -74,12 +74,12 @@ public sealed class LoadBalancerTests
 
     [Fact]
     public void Requests_WhenFaultsAreOver_AreServed() =>
-        Assert.Null(Seeds.FirstWrong(Sweep.Of(AtMost), seed => WhoIsLostAfterFaults(seed, mostEjected: 0.5)));
+        Assert.Null(Seeds.FirstWrong(Sweep.Of(AtMost), seed => WhoIsLostAfterFaults(seed, maxEjected: 0.5)));
 
     [Fact]
     public void Requests_WhereAllServersMayBeEjected_AreRefusedLongAfterTheFaults()
     {
-        var wrong = Seeds.FirstWrong(AtMost, seed => WhoIsLostAfterFaults(seed, mostEjected: 1));
+        var wrong = Seeds.FirstWrong(AtMost, seed => WhoIsLostAfterFaults(seed, maxEjected: 1));
 
         Assert.NotNull(wrong);
         TestContext.Current.SendDiagnosticMessage(wrong);
@@ -125,18 +125,18 @@ public sealed class LoadBalancerTests
     {
         Assert.Throws<ArgumentException>(() => new LoadBalancer([], InTurn));
         Assert.Throws<ArgumentNullException>(() => new LoadBalancer(["a"], null!));
-        Assert.Throws<ArgumentOutOfRangeException>(() => new LoadBalancer(["a"], InTurn) { MostEjected = 1.1 });
+        Assert.Throws<ArgumentOutOfRangeException>(() => new LoadBalancer(["a"], InTurn) { MaxEjected = 1.1 });
         Assert.Equal("The load balancer has no server 'e'; it has a, b. (Parameter 'server')", Assert.Throws<ArgumentException>(() => new LoadBalancer(["a", "b"], InTurn)["e"]).Message);
     }
 
     /// <summary>Ten seconds of faults; a health check finds the servers again within three, and then nobody may be lost.</summary>
-    private static string? WhoIsLostAfterFaults(ulong seed, double mostEjected)
+    private static string? WhoIsLostAfterFaults(ulong seed, double maxEjected)
     {
         string[] servers = ["a", "b", "c"];
         var simulation = new Simulation(seed, new SimulationOptions { Trace = false });
         foreach (var name in servers)
             simulation.AddNode(name, new Server(1.Milliseconds));
-        simulation.AddNode("balancer", new LoadBalancer(servers, InTurn) { EjectAfter = 3, MostEjected = mostEjected });
+        simulation.AddNode("balancer", new LoadBalancer(servers, InTurn) { EjectAfter = 3, MaxEjected = maxEjected });
         var users = new Users("balancer", perSecond: 20);
         simulation.AddNode("users", users);
         FaultKind[] kinds = [FaultKind.Partition, FaultKind.Isolate, FaultKind.Crash, FaultKind.Pause];

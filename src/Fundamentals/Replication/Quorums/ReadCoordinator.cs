@@ -19,7 +19,7 @@ internal sealed class ReadCoordinator(QuorumReplica replica, QuorumOptions optio
             return;
         }
 
-        new Round(replica, options, placement, read.Key)
+        new OwnersRound(replica, options, placement, read.Key)
         {
             Needed = needed,
             Question = _ => new FetchCopy(read.Key),
@@ -36,11 +36,11 @@ internal sealed class ReadCoordinator(QuorumReplica replica, QuorumOptions optio
     }
 
     /// <summary>Says why a quorum did not come about. A read, or a round that only asks, has no effect.</summary>
-    public Refusal TooFew(Round round, string did, bool hadNoEffect = true) =>
+    public Refusal TooFew(OwnersRound round, string did, bool hadNoEffect = true) =>
         new($"{round.Count} of {round.Nodes.Count} owners of {round.Key} {did} within {options.Timeout.TotalMilliseconds} ms, as far as {replica.Me} knows, and {round.Needed} must", hadNoEffect);
 
     /// <summary>Has W owners hold what is about to be read. If they do already, that takes no message.</summary>
-    private void RepairFirst(Message request, Round read)
+    private void RepairFirst(Message request, OwnersRound read)
     {
         var (key, newest) = (read.Key, read.Merged);
         IReadOnlyList<string> holders = [.. read.Nodes.Where(owner => read.Answers.TryGetValue(owner, out var copy) && copy == newest)];
@@ -50,7 +50,7 @@ internal sealed class ReadCoordinator(QuorumReplica replica, QuorumOptions optio
             return;
         }
 
-        new Round(replica, options, placement, key)
+        new OwnersRound(replica, options, placement, key)
         {
             Already = holders,
             Needed = options.Writes,
@@ -61,7 +61,7 @@ internal sealed class ReadCoordinator(QuorumReplica replica, QuorumOptions optio
     }
 
     /// <summary>Sends the newest version to the owners that answered with an older one, or none. Nobody waits for them to store it.</summary>
-    private void Repair(Round read)
+    private void Repair(OwnersRound read)
     {
         if (read.Merged is not { } newest)
             return;

@@ -30,7 +30,7 @@ internal sealed class WriteCoordinator(QuorumReplica replica, QuorumOptions opti
     /// </summary>
     private void AskFirst(Message request, QuorumWrite write)
     {
-        new Round(replica, options, placement, write.Key)
+        new OwnersRound(replica, options, placement, write.Key)
         {
             Spares = [],
             Needed = options.Reads,
@@ -44,7 +44,7 @@ internal sealed class WriteCoordinator(QuorumReplica replica, QuorumOptions opti
     private void HaveMade(Message request, QuorumWrite write)
     {
         var owners = placement.OwnersOf(write.Key);
-        new Round(replica, options, placement, write.Key)
+        new OwnersRound(replica, options, placement, write.Key)
         {
             Nodes = [owners[0]],
             Spares = new(owners.Skip(1)),
@@ -57,7 +57,7 @@ internal sealed class WriteCoordinator(QuorumReplica replica, QuorumOptions opti
 
     private void Spread(Message request, QuorumWrite write, Versioned version)
     {
-        new Round(replica, options, placement, write.Key)
+        new OwnersRound(replica, options, placement, write.Key)
         {
             ReplacesAll = true,
             Needed = write.Writes ?? options.Writes,

@@ -1,4 +1,4 @@
-namespace Fundamentals.Exercises.Tests.Messages;
+namespace Fundamentals.Exercises.Tests.Messaging;
 
 public sealed class WhatNextTests() : AnswerTests<Func<IReadOnlyList<string>, IReadOnlyList<SagaEntry>, string>>(Chapter12.WhatNext, cases: 59)
 {

@@ -1,4 +1,4 @@
-namespace Fundamentals.Exercises.Tests.Messages;
+namespace Fundamentals.Exercises.Tests.Messaging;
 
 public sealed class AnswerByKeyTests() : AnswerTests<Func<IReadOnlyList<PaymentRequest>, Func<PaymentRequest, string>, IEnumerable<string>>>(Chapter12.AnswerByKey, cases: 45)
 {

@@ -1,4 +1,4 @@
-namespace Fundamentals.Exercises.Tests.Messages;
+namespace Fundamentals.Exercises.Tests.Messaging;
 
 public sealed class InOrderOnceTests() : AnswerTests<Func<IReadOnlyList<OrderEvent>, IEnumerable<OrderEvent>>>(Chapter12.InOrderOnce, cases: 47)
 {

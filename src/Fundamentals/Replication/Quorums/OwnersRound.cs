@@ -4,7 +4,7 @@ namespace Fundamentals.Replication;
 /// A question to the owners of a key, over once enough have answered or the time is over. An owner that does not answer may be
 /// replaced by the next spare node; then either answer counts, and both count as one.
 /// </summary>
-internal sealed class Round(QuorumReplica replica, QuorumOptions options, Placement placement, string key)
+internal sealed class OwnersRound(QuorumReplica replica, QuorumOptions options, Placement placement, string key)
 {
     private readonly Dictionary<string, Versioned?> _answers = new(StringComparer.Ordinal);
     private readonly HashSet<string> _covered = new(StringComparer.Ordinal);
@@ -29,13 +29,13 @@ internal sealed class Round(QuorumReplica replica, QuorumOptions options, Placem
     public required Func<string?, object> Question { get; init; }
 
     /// <summary>Gets what happens when enough have answered, once.</summary>
-    public required Action<Round> Enough { get; init; }
+    public required Action<OwnersRound> Enough { get; init; }
 
     /// <summary>Gets what happens when the time was over before that.</summary>
-    public required Action<Round> TooFew { get; init; }
+    public required Action<OwnersRound> TooFew { get; init; }
 
     /// <summary>Gets what happens when all have answered or the time is over, if the round goes on that long; null to end it when enough have answered.</summary>
-    public Action<Round>? Late { get; init; }
+    public Action<OwnersRound>? Late { get; init; }
 
     /// <summary>Gets a value indicating whether silent nodes are replaced even when enough have answered.</summary>
     public bool ReplacesAll { get; init; }
