@@ -89,24 +89,29 @@ public sealed class ZooKeeperCluster
     /// <param name="name">The client's name, by which the lab's network knows it.</param>
     /// <param name="server">The server's name.</param>
     /// <param name="timeout">How long it waits for an answer; 1 s if left out.</param>
-    /// <exception cref="IOException">The server takes no clients, since it neither leads nor follows.</exception>
-    /// <exception cref="OperationCanceledException">It has not made a session within 30 s, such as when it is cut off.</exception>
+    /// <exception cref="LabException">It has not made a session within 30 s, such as when it is cut off.</exception>
     public async Task<ZooKeeperClient> ConnectAsync(string name, string server, TimeSpan? timeout = null)
     {
         var target = Servers.FirstOrDefault(one => one.Name == server)
             ?? throw new ArgumentException($"There is no server '{server}', only {string.Join(", ", Servers.Select(one => one.Name))}.", nameof(server));
         var client = new ZooKeeperClient(_lab.Network.Connect(name, server, target.Port), timeout ?? TimeSpan.FromSeconds(1));
         using var deadline = new CancellationTokenSource(StartTimeout);
-        try
+        while (!deadline.IsCancellationRequested)
         {
-            await client.ConnectAsync(deadline.Token);
-            return client;
+            try
+            {
+                await client.ConnectAsync(deadline.Token);
+                return client;
+            }
+            catch (Exception e) when (e is IOException or SocketException or OperationCanceledException)
+            {
+                // On a busy machine a server that says it follows may still turn its first clients away.
+                client.Dispose();
+                await Task.Delay(50, CancellationToken.None);
+            }
         }
-        catch
-        {
-            client.Dispose();
-            throw;
-        }
+
+        throw new LabException($"{server} has taken no client within {StartTimeout.TotalSeconds} s. Is it cut off, or has it ended?");
     }
 
     /// <summary>Waits until one server leads, and all others follow.</summary>
