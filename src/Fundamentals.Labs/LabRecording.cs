@@ -25,12 +25,21 @@ public sealed record LabRecording(History History, FaultSchedule Faults)
     /// <param name="model">The promise, as <see cref="ConsistencyModel.Named"/> knows it, such as <c>linearizable</c>.</param>
     /// <returns>A word for a table: <c>yes</c>, <c>no</c>, or <c>undecided</c> where the history does not tell.</returns>
     /// <exception cref="ArgumentException">There is no such model.</exception>
-    public string Keeps(string model) => ConsistencyModel.Named(model).Check(History) switch
+    public string Keeps(string model) => Check(model) switch
     {
         Satisfied => "yes",
         Violated => "no",
         _ => "undecided",
     };
+
+    /// <inheritdoc cref="Keeps"/>
+    /// <returns>The verdict, with the operations that contradict each other if there are any.</returns>
+    public Verdict Check(string model)
+    {
+        // A write in doubt that nobody has read may as well never have happened. A cut leaves dozens, and each doubles the search.
+        var read = History.Operations.Where(asked => asked.Action == "read").Select(asked => asked.Output).ToHashSet();
+        return ConsistencyModel.Named(model).Check(History.Where(asked => asked is not { Action: "write", Outcome: Outcome.Unknown } || read.Contains(asked.Input)));
+    }
 
     /// <summary>Gets how long a user waits for an answer, in the middle: half of the answers take longer.</summary>
     /// <param name="user">The user's name.</param>

@@ -23,6 +23,18 @@ public sealed class LabRecordingTests
         Assert.Equal(("yes", "no"), (run.Keeps("sequential"), run.Keeps("linearizable")));
     }
 
+    [Theory]
+    [InlineData(1, "no")]
+    [InlineData(2, "yes")]
+    [InlineData(120, "yes")]
+    public void Keeps_AfterManyWritesThatTimedOut_IsDecided(int read, string linearizable)
+    {
+        var timedOut = Enumerable.Range(100, 40).Select(value => Operation.Of("ann", "write", null, value, null, value, value + 1, Outcome.Unknown));
+        var history = History.Of([Operation.Write("ann", null, 1, 0, 10), .. timedOut, Operation.Write("ann", null, 2, 200, 210), Operation.Read("bob", null, read, 220, 230)]);
+
+        Assert.Equal(linearizable, (Recording with { History = history }).Keeps("linearizable"));
+    }
+
     [Fact]
     public async Task MakeAsync_ServiceThatNeverAnswers_SaysWhyRatherThanPassingEveryCheck()
     {

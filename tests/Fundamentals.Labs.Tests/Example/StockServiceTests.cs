@@ -1,4 +1,3 @@
-using Fundamentals.Checkers;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Labs.Tests.Example;
@@ -27,7 +26,7 @@ public sealed class StockServiceTests
                 await Task.Delay(2.Seconds);
         });
 
-        var verdict = ConsistencyModel.Named("linearizable").Check(run.History);
+        var verdict = run.Check("linearizable");
         Assert.True(verdict.IsSatisfied, $"{verdict}");
         Assert.Contains(run.WhileCut, asked => !asked.HasAnswer);
     }
