@@ -9,17 +9,21 @@ internal sealed class LabFolder : IDisposable
 
     private readonly DirectoryInfo _folder = Directory.CreateTempSubdirectory("fundamentals-lab-");
 
-    // Its input is a line if the lab is ended, and ends without one if this process ends first.
-    // It belongs to no tree of processes, since the whole tree may be killed, and minds no
-    // Ctrl-C. Servers that are killed at the same moment may write for a little while yet.
+    // Its input is a line if the lab is ended, and ends without one if this process ends first. Servers that are killed at the
+    // same moment may write for a little while yet.
     private const string Clean = """
-        exec 3<&0
-        {
-            trap '' INT TERM HUP PIPE
-            read -r farewell <&3 || echo "A lab was still running when its process ended: its servers are stopped, and its files deleted." >&2
-            exec 2>/dev/null
-            sleep 0.5; rm -rf "$1"; sleep 1; rm -rf "$1"
-        } >/dev/null &
+        trap '' INT TERM HUP PIPE
+        read -r farewell <&3 || echo "A lab was still running when its process ended: its servers are stopped, and its files deleted." >&2
+        exec 2>/dev/null
+        sleep 0.5; rm -rf "$1"; sleep 1; rm -rf "$1"
+        """;
+
+    // Starts a command outside of this tree and this group of processes: clients kill a kernel with either, Jupyter with its
+    // group. macOS has no setsid; there a job has a group of its own.
+    private const string Detach = """
+        exec 3<&0 >/dev/null
+        if command -v setsid; then set -- setsid "$@"; else set -m; fi
+        "$@" &
         """;
 
     private readonly Process? _cleaner;
@@ -30,7 +34,7 @@ internal sealed class LabFolder : IDisposable
             return;
         // A server that refuses to run as root has its own folder in here.
         _folder.UnixFileMode = OthersPass;
-        _cleaner = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", Clean, "sh", _folder.FullName]) { RedirectStandardInput = true, UseShellExecute = false });
+        _cleaner = Process.Start(new ProcessStartInfo("/bin/sh", ["-c", Detach, "sh", "/bin/sh", "-c", Clean, "sh", _folder.FullName]) { RedirectStandardInput = true, UseShellExecute = false });
     }
 
     public string For(string server) => _folder.CreateSubdirectory(server).FullName;

@@ -61,8 +61,17 @@ public sealed class PostgresPair
         if (AsItsUser.Length > 0)
             await RunAsync("chown", "postgres", lab.FolderOf(name));
         await fill(data);
-        string[] command = [.. AsItsUser, file, "-D", data, "-c", "listen_addresses=127.0.0.1", "-c", "unix_socket_directories=", "-c", "fsync=off", "-p", port.ToString(CultureInfo.InvariantCulture)];
-        return await lab.StartAsync(name, new ServerProgram(command[0], Program.Apt, Program.Brew), port, _ => command[1..]);
+        string[] command =
+        [
+            .. AsItsUser, file, "-D", data, "-p", port.ToString(CultureInfo.InvariantCulture), "-c", "listen_addresses=127.0.0.1",
+            "-c", "unix_socket_directories=", "-c", "fsync=off", "-c", "dynamic_shared_memory_type=mmap",
+        ];
+        var server = await lab.StartAsync(name, new ServerProgram(command[0], Program.Apt, Program.Brew), port, _ => command[1..]);
+        // A killed server leaves its shared memory behind. With mmap most is in its folder; the one segment that is not is named in
+        // the seventh line of this file, and goes with its last user once it is marked.
+        var segment = File.ReadLines(Path.Combine(data, "postmaster.pid")).ElementAt(6).Split(' ')[^1];
+        await RunAsync("ipcrm", "-m", segment);
+        return server;
     }
 
     private static Task RunAsync(ServerProgram program, params string[] arguments) =>

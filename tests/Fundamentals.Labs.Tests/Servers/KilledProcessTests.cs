@@ -10,19 +10,26 @@ public sealed class KilledProcessTests
     private const string NoteVariable = "FUNDAMENTALS_LABS_NOTE";
 
     [Theory]
-    [InlineData(false)]
-    [InlineData(true)]
-    public async Task Lab_WhoseProcessIsKilled_LeavesNoServerAndNoFile(bool withAllThatItStarted)
+    [InlineData("alone")]
+    [InlineData("with its tree")]
+    [InlineData("with its group")]
+    public async Task Lab_WhoseProcessIsKilled_LeavesNoServerAndNoFile(string how)
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Servers are started on Linux and macOS only.");
+        Assert.SkipWhen(how == "with its group" && !OperatingSystem.IsLinux(), "Only Linux has setsid, which gives the process a group of its own.");
+        string[] command = [.. OperatingSystem.IsLinux() ? (string[])["setsid"] : [], "dotnet", typeof(KilledProcessTests).Assembly.Location];
         using var notes = new TemporaryFolder();
-        using var run = new ProgramRun("dotnet", [typeof(KilledProcessTests).Assembly.Location], (NoteVariable, notes["note"]));
+        using var run = new ProgramRun(command[0], command[1..], (NoteVariable, notes["note"]));
         await UntilAsync(() => notes.Has("note"));
         var (port, folder) = notes.Read("note").Split('\n') is [var first, var second, ..] ? (int.Parse(first), second) : default;
         Assert.True(IsListening(port));
         Assert.True(Directory.Exists(folder));
 
         using var process = Process.GetProcessById(run.Id);
-        process.Kill(withAllThatItStarted);
+        if (how == "with its group")
+            Process.Start("/bin/sh", ["-c", $"kill -9 -{run.Id}"]).Dispose();
+        else
+            process.Kill(entireProcessTree: how == "with its tree");
 
         await UntilAsync(() => !IsListening(port));
         await UntilAsync(() => !Directory.Exists(Path.GetDirectoryName(folder)));
