@@ -48,12 +48,15 @@ internal sealed class LiveCosts : IAsyncDisposable
     private async Task StartAsync()
     {
         await using var context = await _browser.NewContextAsync();
+        var (before, started) = (Environment.CpuUsage.TotalTime, Stopwatch.StartNew());
         using var session = new CSharpSession(new SessionOptions());
-        foreach (var (name, limit) in new[] { ("first `1 + 1`, s", 6), ("the same after Stop, s", 5) })
+        await HereAsync(session, "1 + 1");
+        var firstHere = $"{started.Elapsed.TotalSeconds:F1} ({(Environment.CpuUsage.TotalTime - before).TotalSeconds:F1})";
+        foreach (var (name, native, limit) in new[] { ("first `1 + 1`, s", firstHere, 6), ("the same after Stop, s", "", 5) })
         {
             var page = await EnginePage.OpenAsync(context, _server.Address);
             var (clock, processor) = await InBrowserAsync(() => page.RunAsync("1 + 1"));
-            Console.WriteLine($"| {name} | {clock:F1} ({processor:F1}) | | {limit} |");
+            Console.WriteLine($"| {name} | {clock:F1} ({processor:F1}) | {native} | {limit} |");
             if (limit == 5)
             {
                 var here = new List<double>();
