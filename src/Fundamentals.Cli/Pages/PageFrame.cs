@@ -14,15 +14,6 @@ internal static class PageFrame
 
     private const string Icon = "data:image/svg+xml,%3Csvg xmlns='http://www.w3.org/2000/svg' viewBox='0 0 32 32'%3E%3Ccircle cx='16' cy='16' r='11' fill='none' stroke='%230f766e' stroke-width='3'/%3E%3Ccircle cx='16' cy='5' r='4' fill='%230f766e'/%3E%3Ccircle cx='6' cy='22' r='4' fill='%23c2410c'/%3E%3Ccircle cx='26' cy='22' r='4' fill='%231d4ed8'/%3E%3C/svg%3E";
 
-    // Before anything is painted, so that a page opened in the dark does not flash, and no answer shows before it is asked
-    // for; some browsers keep nothing for files.
-    private const string KeptChoices = """
-        { const page = document.documentElement.dataset; page.predict = "on"; try { page.theme = localStorage.getItem("theme") ?? ""; page.predict = localStorage.getItem("predict") ?? "on"; } catch { } }
-        """;
-
-    // A file opened from disk may start no engine: there the page stays as it is on paper.
-    private const string MayRun = """ if (location.protocol !== "file:") document.documentElement.dataset.live = "idle";""";
-
     /// <summary>Puts a page together.</summary>
     /// <param name="plan">The book.</param>
     /// <param name="file">The page's path within the book.</param>
@@ -47,8 +38,8 @@ internal static class PageFrame
             <meta name="color-scheme" content="light dark">
             <title>{Html.Escape(fullTitle)}</title>
             <link rel="icon" href="{Icon}">
-            <script nonce="{nonce}">{KeptChoices}{(abilities.HasFlag(PageAbilities.Live) ? MayRun : string.Empty)}</script>
             <link rel="stylesheet" href="{root}assets/book.css">
+            <script nonce="{nonce}" src="{root}assets/settings.js"{(abilities.HasFlag(PageAbilities.Live) ? " data-live" : string.Empty)}></script>
             <script nonce="{nonce}" defer src="{root}assets/book.js"></script>
             <script nonce="{nonce}" defer src="{root}assets/guesses.js"></script>
             <script nonce="{nonce}" defer src="{root}assets/work.js"></script>{(abilities.HasFlag(PageAbilities.Charts) ? Charts(root, nonce) : string.Empty)}

@@ -171,14 +171,7 @@ public sealed class InteractionTests(WrittenBook book)
         Assert.Equal("rgb(23, 25, 27)", await open.Page.EvaluateAsync<string>("getComputedStyle(document.body).backgroundColor"));
         await Assertions.Expect(open.Page.Locator(".theme")).ToHaveTextAsync("Light");
 
-        // The next page may be another process of the browser, which hears a moment later of what this one has kept.
         await open.GoAsync(book.Address("10-partitioning.html"));
-        for (var tries = 0; tries < 20 && await open.Page.EvaluateAsync<string>(PaperOfFirstChart) != "rgb(23, 25, 27)"; tries++)
-        {
-            await open.Page.ReloadAsync();
-            await open.ReadyAsync();
-        }
-
         Assert.Equal("rgb(23, 25, 27)", await open.Page.EvaluateAsync<string>(PaperOfFirstChart));
 
         await open.Page.EmulateMediaAsync(new() { Media = Media.Print });

@@ -24,8 +24,6 @@ public sealed class OpenPage
     {
         var context = await browser.NewContextAsync(new() { Permissions = ["clipboard-read", "clipboard-write"] });
         context.SetDefaultTimeout(Patience);
-        // As who only wants to read, unless the address has a query. What an earlier page kept may still be there, though it was cleared.
-        await context.AddInitScriptAsync("if (location.search) localStorage.predict = 'on'; else if (location.protocol !== 'about:') localStorage.predict ??= 'off';");
         var open = new OpenPage(await context.NewPageAsync());
         open.Page.Console += (_, message) =>
         {
@@ -44,14 +42,24 @@ public sealed class OpenPage
     /// <summary>Opens a page as a reader who was never here before.</summary>
     public async Task OpenAsync(string address, View view)
     {
-        if (new Uri(Page.Url).Scheme is "file" or "http")
-            await Page.EvaluateAsync("localStorage.clear(); sessionStorage.clear();");
+        // From a page of the book that has loaded: what a script keeps at the very start of a page from disk, Chromium may lose.
+        if (new Uri(Page.Url).Scheme is not ("file" or "http"))
+            await Page.GotoAsync(address);
+        await Page.EvaluateAsync("predicts => { localStorage.clear(); if (!predicts) localStorage.predict = 'off'; }", view.Predicts);
         await Page.GotoAsync("about:blank");
         await Page.Mouse.MoveAsync(0, 0);
         await Page.EmulateMediaAsync(new() { Media = Media.Null, ColorScheme = view.ColorScheme, ReducedMotion = view.ReducedMotion });
         await Page.SetViewportSizeAsync(view.Width, view.Height);
         _problems.Clear();
-        await GoAsync(view.Predicts ? $"{address}?predict" : address);
+        await GoAsync(address);
+    }
+
+    /// <summary>Opens the same address beside it, in a tab that the caller closes.</summary>
+    public async Task<OpenPage> InAnotherTabAsync()
+    {
+        var other = new OpenPage(await Page.Context.NewPageAsync());
+        await other.GoAsync(Page.Url);
+        return other;
     }
 
     /// <summary>Goes to an address, and waits until everything there is drawn.</summary>
