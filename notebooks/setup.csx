@@ -6,6 +6,7 @@
 #r "../artifacts/bin/Fundamentals.Exercises/Fundamentals.Integrations.dll"
 #r "../artifacts/bin/Fundamentals.Exercises/MessagePack.dll"
 #r "../artifacts/bin/Fundamentals.Exercises/MessagePack.Annotations.dll"
+#r "../artifacts/bin/Fundamentals.Exercises/Microsoft.Data.Sqlite.dll"
 #r "../artifacts/bin/Fundamentals.Exercises/Microsoft.Extensions.Logging.Abstractions.dll"
 #r "../artifacts/bin/Fundamentals.Exercises/OpenTelemetry.dll"
 #r "../artifacts/bin/Fundamentals.Exercises/OpenTelemetry.Api.dll"
@@ -32,6 +33,7 @@ using Fundamentals.Replication;
 using Fundamentals.Serving;
 using Fundamentals.Simulator;
 using Fundamentals.Tracing;
+using Microsoft.Data.Sqlite;
 using System.Net.Http;
 using System.Net.Http.Json;
 using System.Threading;

@@ -28,6 +28,8 @@
     <resource name="FSharpOptimizationCompressedDataB.Plotly.NET" action="remove" />
     <resource name="FSharpSignatureCompressedData.Plotly.NET" action="remove" />
     <resource name="FSharpSignatureCompressedDataB.Plotly.NET" action="remove" />
+    <!-- The page draws, and has its own. -->
+    <resource name="Plotly.NET.plotly-2.28.0.min.js" action="remove" />
   </assembly>
   <!-- Source files in old encodings, and documentation comments: with them go a megabyte of tables and the libraries for XML. -->
   <assembly fullname="Microsoft.CodeAnalysis">
@@ -71,6 +73,13 @@
       <method signature="System.Boolean IsTable(System.Type)" body="stub" value="false" />
       <method signature="System.Collections.ICollection Of(System.Object)" body="stub" />
       <method signature="System.Collections.Generic.List`1&lt;Fundamentals.Notebooks.Display.Column&gt; Columns(System.Object,System.Func`2&lt;System.Type,System.Boolean&gt;)" body="stub" />
+    </type>
+  </assembly>
+  <!-- The way to SQLite's native code. -->
+  <assembly fullname="Fundamentals.Integrations">
+    <type fullname="Fundamentals.Integrations.NativeConnection">
+      <method signature="System.Void .ctor(System.String)" body="remove" />
+      <method signature="System.ValueTuple`2&lt;System.Int32,System.Object&gt; Run(System.String,System.Object[])" body="remove" />
     </type>
   </assembly>
 </linker>

@@ -5,6 +5,13 @@
     <type fullname="Fundamentals.Notebooks.Session.Checkpoint" />
     <type fullname="Fundamentals.Notebooks.Session.CellScope" />
   </assembly>
+  <!-- What a cell catches. -->
+  <assembly fullname="Microsoft.Data.Sqlite">
+    <type fullname="Microsoft.Data.Sqlite.SqliteException">
+      <property name="SqliteErrorCode" />
+      <property name="SqliteExtendedErrorCode" />
+    </type>
+  </assembly>
   <!-- What a cell logs with, and how it samples traces. -->
   <assembly fullname="Microsoft.Extensions.Logging.Abstractions">
     <type fullname="Microsoft.Extensions.Logging.ILogger" />

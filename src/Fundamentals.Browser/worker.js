@@ -1,6 +1,7 @@
 // Holds one C# session for a page. The page sends {type: "start", progress?} and {type: "run", run, name, code}; it is told how far the
 // engine is loaded, what cells put out, and when each has ended. To stop a cell, the page ends the worker.
 import { dotnet } from "./_framework/dotnet.js";
+import { startSqlite } from "./Sqlite/connections.js";
 
 const send = (type, content) => self.postMessage({ type, ...content });
 
@@ -36,6 +37,8 @@ const start = async (progress) => {
     .withModuleConfig({ onAbort: fail, onExit: (code) => fail(new Error(`.NET has ended (${code}).`)) })
     .withResourceLoader((type, name) => files.has(name) ? Promise.resolve(new Response(files.get(name), { headers: { "Content-Type": "application/wasm" } })) : null)
     .create();
+  // A copy, or SQLite would hold on to all files.
+  setModuleImports("sqlite", await startSqlite(files.get("sqlite3.wasm").slice()));
   setModuleImports("worker", {
     output: (run, html, id) => send("output", id === null ? { run, html } : { run, html, id }),
     update: (id, html) => send("update", { id, html }),

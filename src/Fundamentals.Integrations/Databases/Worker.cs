@@ -17,22 +17,19 @@ public sealed class Worker : IDisposable
 
     private static int Made;
 
-    private readonly SqliteConnection _disk;
+    private readonly string _database = $"worker {Interlocked.Increment(ref Made)}";
+    private readonly IConnection _disk;
     private readonly List<string> _sent = [];
-    private SqliteConnection _connection;
+    private IConnection _connection;
     private int _stepsLeft;
 
     private Worker(string tables, int steps)
     {
-        if (OperatingSystem.IsBrowser())
-            throw new PlatformNotSupportedException("It needs SQLite, which is native code.");
-
         // The database lives as long as a connection to it is open, so this one stays when the process dies.
-        var name = $"Data Source=worker {Interlocked.Increment(ref Made)};Mode=Memory;Cache=Shared;Pooling=False";
-        _disk = Open(name);
-        _connection = Open(name);
+        _disk = IConnection.Open(_database);
+        _connection = IConnection.Open(_database);
         _stepsLeft = steps;
-        Execute(tables);
+        _connection.Run(tables);
     }
 
     /// <summary>Gets the step before which it was killed; "never" if it was not.</summary>
@@ -77,8 +74,7 @@ public sealed class Worker : IDisposable
     {
         ArgumentNullException.ThrowIfNull(statement);
         Step($"{statement}");
-        using var command = CommandOf(statement);
-        return command.ExecuteNonQuery();
+        return Run(statement).Changed;
     }
 
     /// <summary>Reads a value.</summary>
@@ -88,8 +84,7 @@ public sealed class Worker : IDisposable
     public T? Get<T>(FormattableString query)
     {
         ArgumentNullException.ThrowIfNull(query);
-        using var command = CommandOf(query);
-        return command.ExecuteScalar() is { } value and not DBNull ? (T)value : default;
+        return Run(query).Value is { } value ? (T)value : default;
     }
 
     /// <summary>Does several steps in one transaction: all of them, or none.</summary>
@@ -98,16 +93,16 @@ public sealed class Worker : IDisposable
     public void Transaction(Action steps)
     {
         ArgumentNullException.ThrowIfNull(steps);
-        Execute("BEGIN IMMEDIATE");
+        _connection.Run("BEGIN IMMEDIATE");
         try
         {
             steps();
             Step("COMMIT");
-            Execute("COMMIT");
+            _connection.Run("COMMIT");
         }
         catch (Exception failure) when (failure is not KilledException)
         {
-            Execute("ROLLBACK");
+            _connection.Run("ROLLBACK");
             throw;
         }
     }
@@ -140,7 +135,7 @@ public sealed class Worker : IDisposable
         catch (KilledException)
         {
             _connection.Dispose();
-            _connection = Open(_disk.ConnectionString);
+            _connection = IConnection.Open(_database);
             _stepsLeft = int.MaxValue;
             return true;
         }
@@ -154,28 +149,10 @@ public sealed class Worker : IDisposable
         throw new KilledException();
     }
 
-    private static SqliteConnection Open(string name)
+    private (int Changed, object? Value) Run(FormattableString statement)
     {
-        var connection = new SqliteConnection(name);
-        connection.Open();
-        return connection;
-    }
-
-    private void Execute(string statement)
-    {
-        using var command = _connection.CreateCommand();
-        command.CommandText = statement;
-        command.ExecuteNonQuery();
-    }
-
-    private SqliteCommand CommandOf(FormattableString statement)
-    {
-        var command = _connection.CreateCommand();
         object[] names = [.. statement.GetArguments().Select((_, i) => $"$value{i}")];
-        command.CommandText = string.Format(statement.Format, names);
-        foreach (var (name, value) in names.Zip(statement.GetArguments()))
-            command.Parameters.AddWithValue((string)name, value ?? DBNull.Value);
-        return command;
+        return _connection.Run(string.Format(statement.Format, names), statement.GetArguments());
     }
 
     private sealed class KilledException() : Exception("The worker is killed here. Let this exception pass: a process that is killed catches nothing.");

@@ -44,7 +44,7 @@ public sealed class LiveChapterTests(LiveEngine engine)
         await Cell(open, last, ".run").ClickAsync();
         await EndedAsync(open, last);
 
-        Assert.All(await open.Page.Locator(".cell .state").AllTextContentsAsync(), state => Assert.Matches("^(Took|No browser can run this)", state));
+        Assert.All(await open.Page.Locator(".cell .state").AllTextContentsAsync(), state => Assert.StartsWith("Took", state, StringComparison.Ordinal));
         await AssertFitsAPhoneAsync(open);
         await EndARunawayCellAsync(open);
         await OfflineAsync(open, () => AssertProgressIsKeptAsync(open, exercise));

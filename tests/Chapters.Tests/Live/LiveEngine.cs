@@ -14,6 +14,9 @@ public sealed class LiveEngine : IAsyncLifetime
     private IBrowser? _browser;
     private LiveBook? _book;
 
+    /// <summary>Gets how much a reader loads from a server that compresses nothing.</summary>
+    public long Bytes => new DirectoryInfo(_folder["live"]).EnumerateFiles("*", SearchOption.AllDirectories).Sum(file => file.Length);
+
     public async ValueTask InitializeAsync()
     {
         if (Chromium.Program is null)

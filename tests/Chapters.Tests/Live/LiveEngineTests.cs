@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
 using Fundamentals.Cli.Verifying;
+using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 using Fundamentals.Notebooks.Markup;
 
@@ -8,11 +9,8 @@ namespace Chapters.Tests.Live;
 
 /// <summary>The notebooks in a browser, from plain files: what cells show there is what is committed.</summary>
 [Collection(LiveEngine.Collection)]
-public sealed partial class LiveEngineTests(LiveEngine engine)
+public sealed partial class LiveEngineTests(LiveEngine engine, SessionWithTheCourse desktop) : IClassFixture<SessionWithTheCourse>
 {
-    // What cells may ask for that no browser has; they keep the output that is printed.
-    private static readonly HashSet<string> Beyond = new(StringComparer.Ordinal) { "It needs SQLite, which is native code." };
-
     /// <summary>Gets the notebooks that are pages of the book: labs are not, since they start servers.</summary>
     public static TheoryData<string> Pages =>
         [.. Book.Notebooks.Select(row => row.Data).Where(notebook => !notebook.StartsWith("labs/", StringComparison.Ordinal))];
@@ -46,7 +44,7 @@ public sealed partial class LiveEngineTests(LiveEngine engine)
         Assert.Contains("\"0.1\"", await page.ProgressAsync(), StringComparison.Ordinal);
         var (loaded, total) = await page.LoadedAsync();
         Assert.Equal(total, loaded);
-        Assert.InRange(total, 1, 12_000_000);
+        Assert.InRange(engine.Bytes, total, 12_000_000);
         await page.CloseAsync();
 
         async Task AssertShowsAsync(string expected, string code)
@@ -62,21 +60,62 @@ public sealed partial class LiveEngineTests(LiveEngine engine)
         }
     }
 
+    [Fact]
+    public async Task Run_CellWithSqlite_ShowsWhatItDoesOnADesktop()
+    {
+        const string Cell = """
+            var said = new List<string>();
+            void Say(Func<object> ask)
+            {
+                try { said.Add(ask() is { } value ? $"{value} {value.GetType().Name}" : "nothing"); }
+                catch (SqliteException refusal) { said.Add($"{refusal.Message} {refusal.SqliteErrorCode} {refusal.SqliteExtendedErrorCode}"); }
+            }
+
+            var tables = "CREATE TABLE t (key TEXT PRIMARY KEY); /* ; */ CREATE TABLE u (key REFERENCES t); -- the end";
+            foreach (var db in Worker.KilledAtEveryStep(tables, db => db.Transaction(() => db.Sql($"INSERT INTO t VALUES ('ä;')")), Ask))
+                Say(() => db.KilledBefore + db.Get<string>($"SELECT group_concat(key) FROM t"));
+
+            void Ask(Worker db)
+            {
+                foreach (var value in new object[] { null, true, -7, long.MaxValue, 2.0, 0.1, 20m, "", "'; é😀", 'c', DayOfWeek.Friday, Guid.AllBitsSet })
+                    Say(() => db.Get<object>($"SELECT {value}"));
+                Say(() => db.Sql($"INSERT INTO t VALUES ({"a"}), ('😀'); SELECT 1; INSERT INTO t VALUES ({"b"})"));
+                Say(() => db.Sql($"INSERT OR IGNORE INTO t VALUES ('a')"));
+                Say(() => db.Sql($"INSERT INTO t VALUES ('a')"));
+                Say(() => db.Sql($"INSERT INTO u VALUES ('unknown')"));
+                Say(() => db.Sql($"UPDATE missing SET key = 1"));
+                Say(() => db.Sql($"SELECT key FROM t"));
+                Say(() => db.Get<string>($"SELECT key FROM u"));
+                Say(() => db.Get<string>($"DELETE FROM t WHERE key = 'b' RETURNING key"));
+            }
+
+            string.Join("\n", said)
+            """;
+        var expected = new List<CellOutput>();
+        Assert.Null((await desktop.Session.RunAsync(Cell, 1, expected.Add).WaitAsync(Patience.Limit)).Error);
+        var page = await engine.OpenAsync();
+
+        await page.RunAsync("#!import \"setup.csx\"");
+        await page.RunAsync(Cell);
+
+        Assert.Equal(new OutputHtml(html => html).Render(Assert.Single(expected)).Split('\n'), (await page.LastOutputsAsync()).Split('\n'));
+        Assert.Equal(
+            "Here SQLite takes no DateTime: give it a number or a text.",
+            (await page.RunAsync("Worker.KilledAtEveryStep(tables, db => db.Get<object>($\"SELECT {DateTime.UnixEpoch}\"), Ask).Count()")).Unsupported);
+        await page.CloseAsync();
+    }
+
     private async Task AssertSameAsync(string notebook)
     {
         var page = await engine.OpenAsync();
         var cells = NotebookDocument.Load(Book.PathOf(notebook)).Cells.Where(NotebookRunner.IsRunnable).ToList();
-        var ends = new List<CellEnd>();
         foreach (var cell in cells)
-            ends.Add(await page.RunAsync(cell.Source));
-        Assert.Subset(Beyond, ends.Select(end => end.Unsupported).OfType<string>().ToHashSet(StringComparer.Ordinal));
+            Assert.Null((await page.RunAsync(cell.Source)).Unsupported);
 
         // A cell may change what one before it shows.
         var committed = new OutputHtml(html => html);
         for (var i = 0; i < cells.Count; i++)
         {
-            if (ends[i].Unsupported is not null)
-                continue;
             var isMeasured = cells[i].HasTag(OutputComparison.MeasuresTag);
             Assert.Equal(
                 $"{notebook}, cell {i + 1}: {Comparable(string.Concat(cells[i].Outputs.Select(committed.Render)), isMeasured)}",
