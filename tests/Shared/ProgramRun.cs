@@ -1,4 +1,6 @@
 using System.Diagnostics;
+using System.Text;
+using System.Threading.Channels;
 
 namespace Fundamentals.Tests.Shared;
 
@@ -8,6 +10,7 @@ internal sealed class ProgramRun : IDisposable
     private static readonly TimeSpan LongestRun = TimeSpan.FromMinutes(10);
 
     private readonly Process _process;
+    private readonly Channel<string> _written = Channel.CreateUnbounded<string>();
     private readonly Task<string> _output;
     private readonly Task<string> _error;
 
@@ -22,7 +25,7 @@ internal sealed class ProgramRun : IDisposable
         foreach (var (name, value) in environment)
             start.Environment[name] = value;
         _process = Process.Start(start)!;
-        _output = _process.StandardOutput.ReadToEndAsync();
+        _output = ReadOutputAsync();
         _error = _process.StandardError.ReadToEndAsync();
     }
 
@@ -35,10 +38,35 @@ internal sealed class ProgramRun : IDisposable
         return (_process.ExitCode, await _output, await _error);
     }
 
+    /// <summary>Waits until a text is on standard output; fails if the program ends without that.</summary>
+    public async Task SaysAsync(string text)
+    {
+        var said = "";
+        while (!said.Contains(text, StringComparison.Ordinal))
+        {
+            if (!await _written.Reader.WaitToReadAsync().AsTask().WaitAsync(LongestRun))
+                Assert.Fail($"It has ended without saying '{text}': {said}{await _error}");
+            said += await _written.Reader.ReadAsync();
+        }
+    }
+
     public void Dispose()
     {
         if (!_process.HasExited)
             _process.Kill(entireProcessTree: true);
         _process.Dispose();
+    }
+
+    private async Task<string> ReadOutputAsync()
+    {
+        var (output, all, part) = (_process.StandardOutput, new StringBuilder(), new char[4096]);
+        while (await output.ReadAsync(part) is > 0 and var length)
+        {
+            all.Append(part, 0, length);
+            _written.Writer.TryWrite(new string(part, 0, length));
+        }
+
+        _written.Writer.Complete();
+        return all.ToString();
     }
 }

@@ -48,7 +48,10 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
         return new RenderedPage(PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, AbilitiesWith(outputs)), links.Sources, markdown.Problems);
 
         CodeCell Rendered(Cell cell, int index) => new(
-            CodeCell.KeyOf(cell, index), cell.ExecutionCount, code[cell.Source], cell.HasTag(CodeCell.HideInputTag), string.Concat(cell.Outputs.Select(outputs.Render)));
+            CodeCell.KeyOf(cell, index), cell.ExecutionCount, code[cell.Source], cell.HasTag(CodeCell.HideInputTag), string.Concat(cell.Outputs.Select(outputs.Render)))
+        {
+            Guesses = CodeCell.GuessesOf(cell),
+        };
     }
 
     // A cell that runs on the page may draw where none did before.

@@ -1,4 +1,6 @@
 using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
 using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Cli.Pages;
@@ -14,12 +16,20 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
     /// <summary>The tag of cells whose code is shown on demand.</summary>
     public const string HideInputTag = "hide-input";
 
+    /// <summary>Gets what a reader may pick from who is asked to predict its output.</summary>
+    public IReadOnlyList<string> Guesses { get; init; } = [];
+
     private string Name => Number is null ? "Code, not run" : string.Create(CultureInfo.InvariantCulture, $"Cell {Number}");
 
     /// <summary>Gets what scripts know a cell of a notebook by.</summary>
     /// <param name="cell">The cell.</param>
     /// <param name="index">Its place among all cells, from 0.</param>
     public static string KeyOf(Cell cell, int index) => cell.Id ?? index.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Gets the texts that a cell of a notebook lists as <c>guesses</c> in its metadata.</summary>
+    public static IReadOnlyList<string> GuessesOf(Cell cell) => cell.Metadata["guesses"] is JsonArray guesses
+        ? [.. guesses.Where(guess => guess?.GetValueKind() is JsonValueKind.String or JsonValueKind.Number).Select(guess => guess!.ToString())]
+        : [];
 
     /// <summary>Renders it.</summary>
     /// <param name="answersQuestion">Whether the text before it asks what it will put out.</param>
@@ -49,10 +59,14 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
     private string Question()
     {
         var id = Html.Escape($"guess-{Key}");
+        var buttons = string.Concat(Guesses.Select(guess => $"<button type=\"button\">{Html.Escape(guess)}</button>"));
+        var (picks, placeholder) = Guesses.Count == 0
+            ? (string.Empty, string.Empty)
+            : ($"<div class=\"picks\" role=\"group\" aria-label=\"Pick a guess\">{buttons}</div>\n", " placeholder=\"or in your own words\"");
         return $"""
             <form class="guess">
             <label for="{id}">What do you expect?</label>
-            <input id="{id}" name="guess" maxlength="500" autocomplete="off" enterkeyhint="done">
+            {picks}<input id="{id}"{placeholder} name="guess" maxlength="500" autocomplete="off" enterkeyhint="done">
             <button class="compare">Compare</button>
             <span><button type="button" class="show">Show the answer</button> <button type="button" class="always">Never ask</button></span>
             </form>

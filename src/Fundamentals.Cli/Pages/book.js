@@ -35,7 +35,14 @@
     const name = `${kind} ${location.pathname}`;
     let here = recall(name) ?? {};
     Object.defineProperty(work, kind, { get: () => here, set: (value) => keep(name, here = value) });
+    // The page may be open in another tab, too.
+    addEventListener("storage", ({ key }) => { if (key === name) here = recall(name) ?? {}; });
   }
+
+  // The exercises that the engine's text about progress names.
+  const solvedIn = (progress) => {
+    try { return [...JSON.parse(progress).solved]; } catch { return []; }
+  };
 
   const systemDark = matchMedia("(prefers-color-scheme: dark)");
   const printing = matchMedia("print");
@@ -162,7 +169,7 @@
     root.dataset.ready = "true";
   };
 
-  window.book = { adopt, element, isDark, keep, plain, recall, report, work };
+  window.book = { adopt, element, isDark, keep, plain, recall, report, solvedIn, work };
 
   // Deferred scripts run in order, and all before this event: charts.js is there by then.
   document.addEventListener("DOMContentLoaded", start);

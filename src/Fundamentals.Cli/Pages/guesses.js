@@ -46,6 +46,7 @@
       if (guess) answer(form, guess);
       else form.elements.guess.focus();
     });
+    for (const pick of form.querySelectorAll(".picks button")) pick.addEventListener("click", () => answer(form, pick.textContent));
     form.querySelector(".show").addEventListener("click", () => answer(form, ""));
     form.querySelector(".always").addEventListener("click", () => { setAsking(false); showAll(); });
   }

@@ -1,15 +1,13 @@
 "use strict";
 // The menu of what a reader has done on a page: to take it home as a notebook, or to forget it.
 (() => {
-  const { element, keep, recall, work, setAsking } = window.book;
+  const { element, keep, recall, solvedIn, work, setAsking } = window.book;
   const root = document.documentElement;
   const notebook = document.getElementById("notebook");
   if (!notebook && !document.querySelector(".guess, .guessed")) return;
 
   // Of the whole book, as the engine has last told it.
-  const solved = () => {
-    try { return [...JSON.parse(recall("progress")).solved]; } catch { return []; }
-  };
+  const solved = () => solvedIn(recall("progress"));
 
   const count = (things, one, many) => {
     const all = Object.values(things).filter(Boolean).length;

@@ -33,6 +33,18 @@ public sealed class GuessTests(WrittenBook book)
     }
 
     [Fact]
+    public async Task Guess_Picked_StandsBesideTheAnswer()
+    {
+        var open = await book.OpenAsync(Chapter, new() { Predicts = true });
+        Assert.Equal(["1 book", "2 books", "an error"], await open.Page.Locator("#cell-5 .picks button").AllTextContentsAsync());
+
+        await open.Page.Locator("#cell-5 .picks").GetByText("2 books").ClickAsync();
+
+        Assert.Equal(["You expected 2 books"], await open.Page.Locator(".guessed").AllTextContentsAsync());
+        await Assertions.Expect(open.Page.Locator("#cell-5 .outputs")).ToBeVisibleAsync();
+    }
+
+    [Fact]
     public async Task Questions_TurnedOff_StayOffOnTheNextPage()
     {
         var open = await book.OpenAsync(Chapter, new() { Predicts = true });

@@ -1,19 +1,18 @@
 using System.Net;
 using System.Net.Sockets;
-using Fundamentals.Cli.Serving;
 using Microsoft.Playwright;
 
 namespace Chapters.Tests.Pages;
 
-/// <summary>Two chapters with cells that run, or in a whole run all, served as <c>serve</c> does, and a browser to read it with.</summary>
+/// <summary>Two chapters with cells that run, or in a whole run all, served by <c>serve</c>, and a browser to read it with.</summary>
 public sealed class LiveBook : IAsyncLifetime
 {
     private readonly TemporaryFolder _folder = new();
-    private readonly CancellationTokenSource _end = new();
     private readonly Lazy<Task<OpenPage>> _page;
     private readonly string _engine;
     private IPlaywright? _playwright;
-    private BookServer? _server;
+    private ProgramRun? _server;
+    private string? _address;
 
     /// <summary>Makes one where a few lines stand in for the engine.</summary>
     public LiveBook()
@@ -29,7 +28,7 @@ public sealed class LiveBook : IAsyncLifetime
     {
         Chromium.Require();
         var open = await _page.Value;
-        await open.OpenAsync($"{_server!.Address}{chapter}.html", view ?? new());
+        await open.OpenAsync($"{_address}{chapter}.html", view ?? new());
         return open;
     }
 
@@ -40,9 +39,7 @@ public sealed class LiveBook : IAsyncLifetime
         if (_page.IsValueCreated)
             await (await _page.Value).Page.Context.Browser!.DisposeAsync();
         _playwright?.Dispose();
-        await _end.CancelAsync();
         _server?.Dispose();
-        _end.Dispose();
         _folder.Dispose();
     }
 
@@ -56,11 +53,10 @@ public sealed class LiveBook : IAsyncLifetime
     private async Task<OpenPage> ServeAsync()
     {
         string[] notebooks = Sweep.IsWhole ? [] : ["notebooks/00-start-here.ipynb", "notebooks/04-consistency-models.ipynb"];
-        using var run = new ProgramRun("dotnet", [Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll"), "run", "--no-execute", .. notebooks, "--live", _engine, "--output", _folder["book"]], Book.Root);
-        var (exitCode, output, error) = await run.EndAsync();
-        Assert.True(exitCode == 0, output + error);
-        _server = BookServer.Listen(FreePort());
-        _ = _server.ServeAsync(_folder["book"], _end.Token);
+        var port = FreePort();
+        _address = $"http://localhost:{port}/";
+        _server = new ProgramRun("dotnet", [Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll"), "serve", .. notebooks, "--live", _engine, "--output", _folder["book"], "--port", $"{port}"], Book.Root);
+        await _server.SaysAsync(_address);
         _playwright = await Playwright.CreateAsync();
         Assertions.SetDefaultExpectTimeout(OpenPage.Patience);
         return await OpenPage.OfAsync(await OfflineBrowser.LaunchAsync(_playwright));

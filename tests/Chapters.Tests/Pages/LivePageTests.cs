@@ -25,6 +25,22 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
     }
 
     [Fact]
+    public async Task Run_TheFirstTime_ShowsHowMuchIsLoaded()
+    {
+        var open = await book.OpenAsync();
+        await open.Page.Locator("#cell-1 .state").EvaluateAsync("""
+            state => {
+              window.bars = [];
+              new MutationObserver(() => state.querySelectorAll("progress").forEach(bar => bars.push(bar.position + state.textContent))).observe(state, { childList: true });
+            }
+            """);
+
+        await RunAsync(open, 1);
+
+        Assert.Equal(["0 Loading C#, once: 0.0 of 12.0 MB", "0.5 Loading C#, once: 6.0 of 12.0 MB"], await open.Page.EvaluateAsync<string[]>("bars"));
+    }
+
+    [Fact]
     public async Task Cell_ThatTakesLong_SaysSoBeforehand()
     {
         var open = await book.OpenAsync(chapter: "04-consistency-models");
@@ -175,6 +191,23 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
         await open.ReadyAsync();
         await open.Page.Locator(".opener").ClickAsync();
         await Assertions.Expect(open.Page.Locator("#work p")).ToHaveTextAsync("Kept in this browser: 1 changed cell.");
+    }
+
+    [Fact]
+    public async Task Work_InTwoTabs_IsAllKept()
+    {
+        var open = await book.OpenAsync();
+        var other = await open.InAnotherTabAsync();
+        await TypeAsync(other, 3, "solve 0.2");
+        await RunAsync(other, 3);
+        await open.UntilAsync("() => localStorage.progress");
+        await other.Page.CloseAsync();
+
+        await TypeAsync(open, 2, "solve 0.1");
+        await RunAsync(open, 2);
+
+        await open.Page.Locator(".opener").ClickAsync();
+        Assert.Equal("Kept in this browser: 2 changed cells. Solved in the whole book: 2 exercises.", await open.Page.Locator("#work p").TextContentAsync());
     }
 
     [Fact]

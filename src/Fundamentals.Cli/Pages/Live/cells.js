@@ -90,7 +90,15 @@ const loading = (loaded, total) => {
   if (loaded >= total) asked?.say("Starting C#");
   else asked?.say(progressBar, ` Loading C#, once: ${megabytes(loaded)} of ${megabytes(total)} MB`);
 };
-const engine = new Engine(loading, book.recall("progress"), (progress) => book.keep("progress", progress));
+
+// Adds what is newly solved to what is kept, which other tabs may have changed since this one was opened.
+const keepProgress = (now, before) => {
+  const added = book.solvedIn(now).filter((id) => !book.solvedIn(before).includes(id));
+  if (added.length === 0) return;
+  const solved = [...new Set([...book.solvedIn(book.recall("progress")), ...added])].sort();
+  book.keep("progress", JSON.stringify({ ...JSON.parse(now), solved }));
+};
+const engine = new Engine(loading, book.recall("progress"), keepProgress);
 
 const wordsOf = (code) => code.match(/\w+/g) ?? [];
 

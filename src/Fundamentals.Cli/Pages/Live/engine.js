@@ -15,7 +15,7 @@ export class Engine {
   /**
    * @param {(loaded: number, total: number) => void} loading Is told how many bytes have come.
    * @param {string | null} progress Which exercises are solved, as text of the engine's own.
-   * @param {(progress: string) => void} solved Is told when that changes.
+   * @param {(now: string, before: string | null) => void} solved Is told when that changes.
    */
   constructor(loading, progress, solved) {
     Object.assign(this, { loading, progress, solved });
@@ -70,8 +70,10 @@ export class Engine {
       case "output": return this.#outputs.add(data.html, data.id);
       case "update": return this.#outputs.update(data.id, data.html);
       case "clear": return this.#outputs.clear();
-      case "progress": return this.solved(this.progress = data.text);
       case "done": return this.#end.resolve(data);
+      case "progress":
+        this.solved(data.text, this.progress);
+        this.progress = data.text;
     }
   }
 }
