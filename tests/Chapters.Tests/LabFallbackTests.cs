@@ -25,6 +25,7 @@ public sealed class LabFallbackTests
     [Fact]
     public async Task Verify_LabOfRedisWithoutRedis_LosesOrdersOnGarnetAndSaysWhatThatDoesNotKnow()
     {
+        LabServers.Require();
         const string lab = "labs/3-acknowledged-and-lost.ipynb";
         using var kept = new TemporaryFolder();
 
@@ -42,6 +43,7 @@ public sealed class LabFallbackTests
     [Fact]
     public async Task Verify_OwnServiceWithoutRedis_FindsTheSameOnGarnet()
     {
+        LabServers.Require();
         var (exitCode, output) = await VerifyAsync(["notebooks/labs/8-your-own-service.ipynb"], NoRedis);
 
         Assert.True(exitCode == 0, output);

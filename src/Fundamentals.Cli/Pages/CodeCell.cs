@@ -16,7 +16,7 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
     /// <summary>The tag of cells whose code is shown on demand.</summary>
     public const string HideInputTag = "hide-input";
 
-    /// <summary>Gets what a reader may pick from who is asked to predict its output.</summary>
+    /// <summary>Gets the guesses to pick from, where the text asks what it will put out.</summary>
     public IReadOnlyList<string> Guesses { get; init; } = [];
 
     private string Name => Number is null ? "Code, not run" : string.Create(CultureInfo.InvariantCulture, $"Cell {Number}");

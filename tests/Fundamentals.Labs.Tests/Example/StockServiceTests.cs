@@ -7,6 +7,7 @@ public sealed class StockServiceTests
     [Fact]
     public async Task Stock_WhileOneInstanceCannotReachTheDatabase_IsNotFromThePast()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Servers are started on Linux and macOS only.");
         await using var lab = new Lab();
         var redis = await RedisServer.StartAsync(lab, "redis");
 

@@ -15,7 +15,7 @@ public sealed class KilledProcessTests
     [InlineData("with its group")]
     public async Task Lab_WhoseProcessIsKilled_LeavesNoServerAndNoFile(string how)
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "Servers are started on Linux and macOS only.");
+        LabServers.Require();
         Assert.SkipWhen(how == "with its group" && !OperatingSystem.IsLinux(), "Only Linux has setsid, which gives the process a group of its own.");
         string[] command = [.. OperatingSystem.IsLinux() ? (string[])["setsid"] : [], "dotnet", typeof(KilledProcessTests).Assembly.Location];
         using var notes = new TemporaryFolder();

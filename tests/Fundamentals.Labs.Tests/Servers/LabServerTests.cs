@@ -24,6 +24,7 @@ public sealed class LabServerTests : IAsyncDisposable
     [Fact]
     public async Task StartAsync_PortThatIsTaken_SaysSo()
     {
+        LabServers.Require();
         using var other = new TcpListener(IPAddress.Loopback, 0);
         other.Start();
         var port = ((IPEndPoint)other.LocalEndpoint).Port;
@@ -37,6 +38,7 @@ public sealed class LabServerTests : IAsyncDisposable
     [Fact]
     public async Task StartAsync_ProgramThatEnds_SaysWhatItSaidLast()
     {
+        LabServers.Require();
         var failure = await Assert.ThrowsAsync<LabException>(() => _lab.StartAsync("a", Shell, Lab.FreePort(), _ => ["-c", "echo address in use; exit 1"]));
 
         Assert.Equal("a has ended. The last that it said: address in use", failure.Message);
@@ -63,6 +65,7 @@ public sealed class LabServerTests : IAsyncDisposable
     [Fact]
     public async Task StartAsync_ServerThatOnlyCalls_IsCutOffLikeAnyOther()
     {
+        LabServers.Require();
         using var primary = new EchoServer();
         await RedisServer.StartAsync(_lab, "replica");
         using var replica = await EchoServer.CallAsync(_lab.Network.Connect("replica", "primary", primary.Port));

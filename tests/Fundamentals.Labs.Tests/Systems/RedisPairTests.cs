@@ -15,6 +15,7 @@ public sealed class RedisPairTests
     [Fact]
     public async Task FailOverAsync_OfGarnet_DoesTheSame()
     {
+        LabServers.Require();
         await using var lab = new Lab();
         await FailOver(lab, await RedisPair.StartGarnetAsync(lab));
     }
@@ -23,6 +24,7 @@ public sealed class RedisPairTests
     [Fact]
     public async Task Garnet_IsAskedForWhatOnlyRedisHas_DoesNotKnowIt()
     {
+        LabServers.Require();
         await using var lab = new Lab();
         var server = await RedisServer.StartGarnetAsync(lab, "redis", Lab.FreePort());
         await using var ann = await ConnectionMultiplexer.ConnectAsync($"127.0.0.1:{server.Port},allowAdmin=true");
