@@ -24,14 +24,18 @@ internal static class RingPoints
         Array.Sort(added, RingPoint.Clockwise);
 
         var merged = new RingPoint[points.Length + added.Length];
-        int next = 0, nextAdded = 0;
-        for (var index = 0; index < merged.Length; index++)
+        var clockwise = Comparer<RingPoint>.Create(RingPoint.Clockwise);
+        var copied = 0;
+        for (var i = 0; i < added.Length; i++)
         {
-            var takeAdded = next == points.Length
-                || (nextAdded < added.Length && RingPoint.Clockwise(added[nextAdded], points[next]) < 0);
-            merged[index] = takeAdded ? added[nextAdded++] : points[next++];
+            // The node is new, so its point is not found, and the search tells where it belongs.
+            var place = ~Array.BinarySearch(points, added[i], clockwise);
+            Array.Copy(points, copied, merged, copied + i, place - copied);
+            merged[place + i] = added[i];
+            copied = place;
         }
 
+        Array.Copy(points, copied, merged, copied + added.Length, points.Length - copied);
         return merged;
     }
 
