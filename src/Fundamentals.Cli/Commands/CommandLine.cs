@@ -7,15 +7,16 @@ namespace Fundamentals.Cli.Commands;
 /// <summary>How the program is called.</summary>
 internal static class CommandLine
 {
-    /// <summary>What to type before a verb, in the folder of the repository.</summary>
-    public const string Prefix = "dotnet run --project src/Fundamentals.Cli -c Release --";
+    /// <summary>What to type before a verb: the installed tool's name, or the command for the root of a checkout.</summary>
+    public static readonly string Prefix =
+        Repository.Packaged is null ? "dotnet run --project src/Fundamentals.Cli -c Release --" : "fundamentals";
 
     // After Ctrl-C: to end other processes, and to remove what was half done.
     private static readonly TimeSpan TimeToEnd = TimeSpan.FromSeconds(20);
 
     /// <summary>Makes all that can be asked for.</summary>
     public static RootCommand Create() => new("""
-        Distributed Systems Fundamentals: runs the course's notebooks and verifies their outputs, installs its C# kernel for Jupyter and VS Code, and checks recorded histories.
+        Distributed Systems Fundamentals: runs the course's notebooks and verifies their outputs, sets up a workspace and a C# kernel for Jupyter and VS Code, and checks recorded histories.
 
         Exit codes: 0 success, 1 a cell failed, an output differs or a history violates its model, 2 bad input, 3 undecided, 130 stopped with Ctrl-C.
         """)
@@ -25,6 +26,7 @@ internal static class CommandLine
         VerifyCommand.Create(),
         ExecuteCommand.Create(),
         CheckCommand.Create(),
+        InitCommand.Create(),
         InstallCommand.Create(),
         UninstallCommand.Create(),
     };

@@ -1,6 +1,7 @@
 using System.CommandLine;
 using System.CommandLine.Help;
 using System.CommandLine.Invocation;
+using Fundamentals.Cli.Running;
 
 namespace Fundamentals.Cli.Commands;
 
@@ -28,8 +29,9 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
         if (command.Details.Length > 0)
             output.WriteLine(command.Details + Environment.NewLine);
         output.WriteLine("Examples:");
+        // The tool's users work in a workspace, which has the chapters at its top level.
         foreach (var example in command.Examples)
-            output.WriteLine($"  {CommandLine.Prefix} {example}");
+            output.WriteLine($"  {CommandLine.Prefix} {(Repository.Packaged is null ? example : example.Replace("notebooks/", ""))}");
         return code;
     }
 }

@@ -2,7 +2,6 @@ using System.CommandLine;
 using Fundamentals.Cli.Kernelspecs;
 using Fundamentals.Cli.Running;
 using Fundamentals.Notebooks.Kernelspecs;
-using Spectre.Console;
 
 namespace Fundamentals.Cli.Commands;
 
@@ -13,9 +12,9 @@ internal static class InstallCommand
     {
         var options = new KernelOptions();
         var force = new Option<bool>("--force") { Description = "Replace the kernel even if it belongs to another product." };
-        var command = new DescribedCommand("install", "Builds the C# kernel and registers it with Jupyter and VS Code. Python is not required.")
+        var command = new DescribedCommand("install", "Installs the C# kernel for Jupyter and VS Code. Python is not required.")
         {
-            Details = "Takes a minute or two. Running it again replaces the kernel; running kernels keep working.",
+            Details = "From a checkout, this compiles the kernel first. Running it again replaces the kernel; running kernels keep working.",
             Examples = ["install", "install --prefix ~/venvs/course", "install --name my-csharp"],
         };
         options.AddTo(command);
@@ -30,24 +29,18 @@ internal static class InstallCommand
 
     private static async Task<int> InstallAsync(string folder, string name, bool force, string removal, CancellationToken cancellationToken)
     {
-        var repository = Repository.Find(AppContext.BaseDirectory) ?? Repository.Find(Environment.CurrentDirectory)
-            ?? throw new UserException("The kernel is built from source: run this from a checkout of the repository.");
-        var installer = new KernelInstaller(new DotnetPublisher(repository.KernelProject));
-        var console = AnsiConsole.Console;
-        InstalledKernel? installed = null;
-        if (console.Profile.Out.IsTerminal)
-        {
-            await console.Status().StartAsync("Building the kernel (a minute or two) ...", async _ =>
-                installed = await installer.InstallAsync(folder, name, force, cancellationToken));
-        }
-        else
-        {
-            Console.WriteLine("Building the kernel (a minute or two) ...");
-            installed = await installer.InstallAsync(folder, name, force, cancellationToken);
-        }
-
-        Explain(installed!, name, removal);
+        var installed = await new KernelInstaller(Publisher()).InstallAsync(folder, name, force, cancellationToken);
+        Explain(installed, name, removal);
         return ExitCodes.Success;
+    }
+
+    private static IKernelPublisher Publisher()
+    {
+        if (Repository.Packaged is { } course)
+            return new PrebuiltKernel(course.BuildFolder("Fundamentals.Kernel"));
+        var checkout = Repository.Own ?? Repository.Find(Environment.CurrentDirectory)
+            ?? throw new UserException("The kernel is built from source: run this from a checkout of the repository.");
+        return new DotnetPublisher(checkout.KernelProject) { Progress = Console.WriteLine };
     }
 
     private static void Explain(InstalledKernel installed, string name, string removal)
@@ -58,13 +51,19 @@ internal static class InstallCommand
             """);
         if (installed.Note is { } note)
             Console.WriteLine(note);
-        Console.WriteLine($"""
+        Console.WriteLine($$"""
 
-            What to do next:
-              VS Code: with the Jupyter extension installed, open a notebook from the notebooks folder, choose
-                Select Kernel > Jupyter Kernel > {KernelSpec.DisplayName}, and run the first cell.
-              Jupyter: start jupyter lab or jupyter notebook and open a notebook; the kernel is selected automatically.
-            To remove it: {removal}
+            Get your own copy of the notebooks, if you haven't yet: {{CommandLine.Prefix}} init
+
+            In VS Code:
+              1. Install the Jupyter extension. Decline "Polyglot Notebooks" or ".NET Interactive Notebooks" if it's offered.
+              2. For completion after a dot, run "Preferences: Open User Settings (JSON)" and add:
+                   "jupyter.completionTriggerCharacters": { "csharp": ["."] }
+              3. Open a notebook and choose Select Kernel > Jupyter Kernel > {{KernelSpec.DisplayName}}.
+                 If it isn't listed, click the refresh button at the top of that list.
+            In Jupyter, the kernel is selected automatically.
+
+            To remove it: {{removal}}
             """);
     }
 }

@@ -37,7 +37,7 @@ internal static class RunCommand
     /// <summary>Makes the option that names the folder of the pages.</summary>
     public static Option<string?> Output() => new("--output", "-o")
     {
-        Description = "The folder to write the pages to. Default: 'book' in the repository. Overwrites only files that 'run' wrote.",
+        Description = "The folder to write the pages to. Default: 'book' in the checkout, workspace or current folder. Overwrites only files that 'run' wrote.",
         HelpName = "DIR",
     };
 

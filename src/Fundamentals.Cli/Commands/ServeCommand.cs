@@ -13,7 +13,7 @@ internal static class ServeCommand
     {
         var notebooks = NotebookArgument.Create("Notebooks to serve");
         var output = RunCommand.Output();
-        var live = RunCommand.Live("The folder of a published browser engine. Default: this repository's engine, built on first use.");
+        var live = RunCommand.Live("The folder of a published browser engine. Default: the course's engine, which a checkout builds on first use.");
         var port = new Option<int>("--port")
         {
             Description = $"The port to listen on. Default: {DefaultPort}. Your browser saves your work separately for each port.",
@@ -37,27 +37,47 @@ internal static class ServeCommand
         command.SetAction(async (arguments, cancellationToken) =>
         {
             using var server = BookServer.Listen(arguments.GetValue(port));
-            var serving = Task.CompletedTask;
-            var folder = Environment.CurrentDirectory;
-            var engine = arguments.GetValue(live);
-            if (engine is null && Repository.Find(folder) is { } repository)
-                engine = await new BrowserEngine(repository).PrepareAsync(Console.Out, cancellationToken);
+            var named = arguments.GetValue(notebooks) ?? [];
+            return await ServeAsync(server, named, arguments.GetValue(output), arguments.GetValue(live), cancellationToken);
+        });
+        return command;
+    }
+
+    private static async Task<int> ServeAsync(
+        BookServer server, string[] notebooks, string? output, string? engine, CancellationToken cancellationToken)
+    {
+        var folder = Environment.CurrentDirectory;
+        // A workspace has neither an engine nor the saved outputs that the book shows.
+        var course = Repository.DefaultFor(folder) switch { { IsWorkspace: true } => Repository.Own, var found => found };
+        var serving = Task.CompletedTask;
+        var exitCode = ExitCodes.Success;
+        if (course is not null && course == Repository.Packaged && notebooks.Length == 0 && output is null && engine is null)
+        {
+            await Console.Out.WriteLineAsync($"Open: {Serve(Path.Combine(course.Root, BookPlanner.DefaultFolderName))}");
+        }
+        else
+        {
+            if (engine is null && course is not null)
+                engine = await new BrowserEngine(course).PrepareAsync(Console.Out, cancellationToken);
             var book = new BookRun(folder, RunReports.For(Console.Out), Console.Out, Console.Error)
             {
                 Executes = false,
+                Course = course,
                 Engine = engine,
-                Open = written =>
-                {
-                    serving = server.ServeAsync(written, cancellationToken);
-                    return server.Address;
-                },
+                Open = Serve,
             };
-            var exitCode = await book.RunAsync(arguments.GetValue(notebooks) ?? [], arguments.GetValue(output), cancellationToken);
-            if (!serving.IsCompleted)
-                await Console.Out.WriteLineAsync("Press Ctrl-C to stop the server.");
-            await serving;
-            return exitCode;
-        });
-        return command;
+            exitCode = await book.RunAsync(notebooks, output, cancellationToken);
+        }
+
+        if (!serving.IsCompleted)
+            await Console.Out.WriteLineAsync("Press Ctrl-C to stop the server.");
+        await serving;
+        return exitCode;
+
+        string Serve(string book)
+        {
+            serving = server.ServeAsync(book, cancellationToken);
+            return server.Address;
+        }
     }
 }

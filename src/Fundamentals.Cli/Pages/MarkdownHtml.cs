@@ -20,6 +20,7 @@ internal sealed class MarkdownHtml(LinkResolver links, IReadOnlyDictionary<strin
 {
     private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder()
         .UsePipeTables().UseEmphasisExtras().UseTaskLists().UseAutoLinks().UseFootnotes().UseDefinitionLists().UseAlertBlocks()
+        .UsePreciseSourceLocation()
         .Build();
 
     private const int LowestSection = 3;

@@ -21,6 +21,9 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
     /// <summary>Gets the folder of the engine with which readers run the cells on the pages, as typed, or null for pages to read.</summary>
     public string? Engine { get; init; }
 
+    /// <summary>Gets the course to use if no notebook is named, or null for the current folder's default.</summary>
+    public Repository? Course { get; init; }
+
     /// <summary>Gets what is told, once the book is written, the folder where it is, and says what to open.</summary>
     public Func<string, string> Open { get; init; } = book => Path.Combine(book, BookPlan.IndexFile);
 
@@ -32,8 +35,9 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
     /// <exception cref="UserException">A notebook or a file it needs is missing or broken.</exception>
     public async Task<int> RunAsync(IReadOnlyList<string> named, string? outputFolder, CancellationToken cancellationToken)
     {
-        var selection = NotebookSelection.Read(named, folder, willRun: Executes || Engine is not null);
-        var target = OutputPath.Check("--output", outputFolder ?? Path.Combine(selection.Repository?.Root ?? folder, BookPlanner.DefaultFolderName), folder);
+        var selection = NotebookSelection.Read(named, folder, willRun: Executes || Engine is not null, Course);
+        var home = selection.Repository is { } repository && repository != Repository.Packaged ? repository.Root : folder;
+        var target = OutputPath.Check("--output", outputFolder ?? Path.Combine(home, BookPlanner.DefaultFolderName), folder);
         if (File.Exists(target))
             throw new UserException($"{DisplayPath.Of(target, folder)} is a file; --output needs a folder.");
         var plan = BookPlanner.Plan(selection, target) with { Engine = EngineFolder() };

@@ -12,10 +12,11 @@ internal sealed record NotebookSelection(Repository? Repository, ImmutableArray<
     /// <param name="named">Paths as typed.</param>
     /// <param name="folder">The current folder.</param>
     /// <param name="willRun">Whether cells will run, and so need the files that they import.</param>
+    /// <param name="course">The course to use if no notebook is named, instead of the folder's default.</param>
     /// <exception cref="UserException">A notebook is not there or not fit to run, or there is none.</exception>
-    public static NotebookSelection Read(IReadOnlyList<string> named, string folder, bool willRun = true)
+    public static NotebookSelection Read(IReadOnlyList<string> named, string folder, bool willRun = true, Repository? course = null)
     {
-        var repository = Repository.Find(folder);
+        var repository = named.Count > 0 ? Repository.Find(folder) : course ?? Repository.DefaultFor(folder);
         if (named.Count > 0)
         {
             var paths = named.Select(path => Path.GetFullPath(path, folder)).Distinct(StringComparer.Ordinal).ToArray();

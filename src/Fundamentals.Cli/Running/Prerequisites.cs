@@ -41,7 +41,10 @@ internal static class Prerequisites
             if (willRun && unbuilt is [var first, ..])
             {
                 var what = unbuilt.Count == 1 ? "which has not been built. Build it first" : $"one of {unbuilt.Count} files that have not been built. Build them first";
-                Problems.Add($"{place}: {first.Line} refers to {DisplayPath.Of(first.Path, folder)}, {what}: dotnet build -c Release");
+                var advice = Repository.Find(baseFolder) is { IsWorkspace: true }
+                    ? "which is missing. To restore the workspace's libraries, run init again."
+                    : $"{what}: dotnet build -c Release";
+                Problems.Add($"{place}: {first.Line} refers to {DisplayPath.Of(first.Path, folder)}, {advice}");
             }
 
             var imports = Files(NotebookDirectives.Import(), code, baseFolder).Concat(Files(NotebookDirectives.Load(), code, baseFolder));

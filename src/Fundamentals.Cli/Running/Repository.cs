@@ -1,33 +1,67 @@
 namespace Fundamentals.Cli.Running;
 
-/// <summary>The folders of a checkout of this project, or of a course laid out like it.</summary>
-/// <param name="Root">The folder that holds <c>Fundamentals.sln</c> or <c>notebooks</c>, as a full path.</param>
+/// <summary>The folders of a checkout of this project, a course laid out like it, or a learner's workspace.</summary>
+/// <param name="Root">The folder that holds <c>Fundamentals.sln</c>, <c>notebooks</c> or a workspace, as a full path.</param>
 internal sealed record Repository(string Root)
 {
     /// <summary>The name of the folder of notebooks.</summary>
     public const string NotebooksFolderName = "notebooks";
 
+    /// <summary>The hidden folder in which <c>init</c> keeps a workspace's libraries and records.</summary>
+    public const string WorkspaceFolderName = ".fundamentals";
+
+    /// <summary>Gets the course that the installed tool carries, or null if this program was built in a checkout.</summary>
+    public static Repository? Packaged { get; } =
+        Path.Combine(AppContext.BaseDirectory, "course") is var course && Directory.Exists(course) ? new(course) : null;
+
+    /// <summary>Gets the course that this program belongs to: the packaged one, or the checkout that built it.</summary>
+    public static Repository? Own => Packaged ?? Find(AppContext.BaseDirectory);
+
+    /// <summary>Gets a value indicating whether this is a clone of the project.</summary>
+    public bool IsCheckout => File.Exists(Path.Combine(Root, "Fundamentals.sln"));
+
+    /// <summary>Gets a value indicating whether <c>init</c> wrote this folder.</summary>
+    public bool IsWorkspace => Directory.Exists(Path.Combine(Root, WorkspaceFolderName));
+
     /// <summary>Gets the folder of notebooks.</summary>
-    public string Notebooks => Path.Combine(Root, NotebooksFolderName);
+    public string Notebooks => IsWorkspace ? Root : Path.Combine(Root, NotebooksFolderName);
 
     /// <summary>Gets the folder of the notebooks that hold solutions.</summary>
     public string Solutions => Path.Combine(Notebooks, "solutions");
 
     /// <summary>Gets the project of the kernel program.</summary>
-    public string KernelProject => Path.Combine(Root, "src", "Fundamentals.Kernel", "Fundamentals.Kernel.csproj");
+    public string KernelProject => ProjectFile("Fundamentals.Kernel");
 
     /// <summary>Gets the project of the engine that runs cells in browsers.</summary>
-    public string BrowserProject => Path.Combine(Root, "src", "Fundamentals.Browser", "Fundamentals.Browser.csproj");
+    public string BrowserProject => ProjectFile("Fundamentals.Browser");
 
     /// <summary>Looks for the repository that a folder belongs to, from the folder itself upward; null where there is none.</summary>
     public static Repository? Find(string folder)
     {
         for (var at = new DirectoryInfo(folder); at is not null; at = at.Parent)
         {
-            if (File.Exists(Path.Combine(at.FullName, "Fundamentals.sln")) || Directory.Exists(Path.Combine(at.FullName, NotebooksFolderName)))
-                return new Repository(at.FullName);
+            var candidate = new Repository(at.FullName);
+            if (candidate.IsCheckout || Directory.Exists(candidate.Notebooks))
+                return candidate;
         }
 
         return null;
     }
+
+    /// <summary>
+    /// Chooses the notebooks for a command that names none. The installed tool runs anywhere, so it doesn't take an
+    /// unrelated folder named "notebooks" for the course.
+    /// </summary>
+    public static Repository? DefaultFor(string folder) => Find(folder) switch
+    {
+        { IsCheckout: true } checkout => checkout,
+        { IsWorkspace: true } workspace => workspace,
+        var other => Packaged ?? other,
+    };
+
+    /// <summary>Gets the path of a project in <c>src</c>.</summary>
+    public string ProjectFile(string project) => Path.Combine(Root, "src", project, $"{project}.csproj");
+
+    /// <summary>Gets the folder that a project is built into.</summary>
+    public string BuildFolder(string project) => Path.Combine(Root, "artifacts", "bin", project);
 }

@@ -17,6 +17,8 @@ internal sealed class BrowserEngine(Repository repository)
     /// <exception cref="UserException">It cannot be built.</exception>
     public async Task<string?> PrepareAsync(TextWriter output, CancellationToken cancellationToken)
     {
+        if (repository == Repository.Packaged)
+            return Path.Combine(repository.Root, BookPlanner.DefaultFolderName, BookAssets.EngineFolder);
         if (!File.Exists(repository.BrowserProject))
             return null;
         if (IsNew())
@@ -25,8 +27,8 @@ internal sealed class BrowserEngine(Repository repository)
         var scratch = Directory.CreateTempSubdirectory("fundamentals-live-");
         try
         {
-            var (code, said) = await DotnetPublish.RunAsync(repository.BrowserProject, scratch.FullName, [$"-p:LiveFolder={_folder.FullName}/"], cancellationToken);
-            return code == 0 ? _folder.FullName : throw DotnetPublish.Failure("The browser engine", said);
+            var (code, said) = await DotnetPublish.RunAsync(repository.BrowserProject, scratch.FullName, [$"-p:LiveFolder={_folder.FullName}/"], onLine: null, cancellationToken);
+            return code == 0 ? _folder.FullName : throw DotnetCommand.Failure("The browser engine", "publish", said);
         }
         finally
         {

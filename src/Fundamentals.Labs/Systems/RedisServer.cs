@@ -1,5 +1,4 @@
 using System.Globalization;
-using System.Reflection;
 
 namespace Fundamentals.Labs;
 
@@ -9,11 +8,8 @@ public static class RedisServer
     /// <summary>The program.</summary>
     public static readonly ServerProgram Program = new("redis-server", Apt: "redis-server", Brew: "redis");
 
-    private static readonly ServerProgram Garnet = new(
-        typeof(RedisServer).Assembly.GetCustomAttributes<AssemblyMetadataAttribute>().First(built => built.Key == "Garnet").Value!, Apt: "", Brew: "");
-
     /// <summary>Gets a value indicating whether labs run on Garnet, since there is no Redis.</summary>
-    public static bool IsGarnet => !Program.IsInstalled && Garnet.IsInstalled;
+    public static bool IsGarnet => !Program.IsInstalled && EmbeddedGarnet.Host.IsInstalled;
 
     /// <summary>Starts a server on a free port.</summary>
     /// <param name="lab">The lab that it belongs to.</param>
@@ -31,7 +27,8 @@ public static class RedisServer
     {
         ArgumentNullException.ThrowIfNull(lab);
         // By default it keeps its files by a library of the system that not every machine has.
-        return lab.StartAsync(name, Garnet, port, folder => [.. Common(port), "--checkpointdir", folder, "--device-type", "RandomAccess", .. options]);
+        return lab.StartAsync(name, EmbeddedGarnet.Host, port, folder =>
+            [EmbeddedGarnet.ExtractTo(folder), .. Common(port), "--checkpointdir", folder, "--device-type", "RandomAccess", .. options]);
     }
 
     private static string[] Common(int port) => ["--bind", "127.0.0.1", "--port", port.ToString(CultureInfo.InvariantCulture)];

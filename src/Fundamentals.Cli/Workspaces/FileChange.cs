@@ -1,0 +1,75 @@
+using Fundamentals.Notebooks.Documents;
+
+namespace Fundamentals.Cli.Workspaces;
+
+/// <summary>What an update does with a file.</summary>
+internal enum ChangeKind
+{
+    /// <summary>The file already matches the course.</summary>
+    None,
+
+    /// <summary>The file is missing and will be written.</summary>
+    Add,
+
+    /// <summary>The file is untouched, and the course has a different version.</summary>
+    Refresh,
+
+    /// <summary>The file is untouched and no longer part of the course.</summary>
+    Remove,
+
+    /// <summary>The learner has worked in the file, and the course has nothing newer.</summary>
+    Keep,
+
+    /// <summary>The learner has worked in the file, so it misses the course's newer version.</summary>
+    KeepOutdated,
+}
+
+/// <summary>The decision for one file.</summary>
+/// <param name="Name">Its path within the workspace.</param>
+/// <param name="Kind">What happens to it.</param>
+/// <param name="File">The course's version, or null if the course no longer has one.</param>
+internal sealed record FileChange(string Name, ChangeKind Kind, WorkspaceFile? File)
+{
+    /// <summary>Gets a value indicating whether the course's version is written.</summary>
+    public bool Writes => Kind is ChangeKind.Add or ChangeKind.Refresh;
+
+    /// <summary>Compares the file on disk with the course's version and with what was written earlier.</summary>
+    /// <param name="name">Its path within the workspace.</param>
+    /// <param name="path">Its full path.</param>
+    /// <param name="wanted">The course's version, or null.</param>
+    /// <param name="recorded">The fingerprints that mark it as untouched.</param>
+    public static FileChange Decide(string name, string path, WorkspaceFile? wanted, string[] recorded)
+    {
+        if (!Path.Exists(path))
+            return new(name, wanted is null ? ChangeKind.None : ChangeKind.Add, wanted);
+        var current = FingerprintOnDisk(name, path);
+        var isUntouched = current is not null && (recorded.Contains(current) || WorkspaceFile.IsInternal(name));
+        var kind = (wanted, isUntouched) switch
+        {
+            (null, true) => ChangeKind.Remove,
+            (null, false) => ChangeKind.Keep,
+            _ when current == wanted.Fingerprint => ChangeKind.None,
+            (_, true) => ChangeKind.Refresh,
+            _ => recorded.Contains(wanted.Fingerprint) ? ChangeKind.Keep : ChangeKind.KeepOutdated,
+        };
+        return new(name, kind, wanted);
+    }
+
+    // Null for anything that init can't have written: a folder, a link or a file that can't be read.
+    private static string? FingerprintOnDisk(string name, string path)
+    {
+        try
+        {
+            return new FileInfo(path) switch
+            {
+                { Exists: false } or { LinkTarget: not null } => null,
+                { Length: 0 } => new WorkspaceFile(name, []).Fingerprint,
+                _ => new WorkspaceFile(name, InputFile.ReadBytes(path)).Fingerprint,
+            };
+        }
+        catch (Exception e) when (e is IOException or UnauthorizedAccessException)
+        {
+            return null;
+        }
+    }
+}

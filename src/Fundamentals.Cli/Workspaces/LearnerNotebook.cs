@@ -1,0 +1,50 @@
+using Fundamentals.Cli.Pages;
+using Fundamentals.Notebooks.Documents;
+using Markdig.Syntax;
+
+namespace Fundamentals.Cli.Workspaces;
+
+/// <summary>
+/// Turns a published notebook into one that doesn't give its answers away. As in the book, the answer to a prediction runs
+/// from the first output after it to the next heading. A further prediction stays visible.
+/// </summary>
+internal sealed class LearnerNotebook
+{
+    // VS Code ignores the notebook format's own ways to collapse a cell. Markdown in HTML needs the blank lines.
+    private const string FoldStart = "<details>\n<summary>Run the cell above, then open the explanation</summary>\n\n";
+    private const string FoldEnd = "\n\n</details>";
+
+    private bool _hasAsked;
+    private bool _isInAnswer;
+
+    /// <summary>Clears the outputs, folds the explanations and points the links into the workspace.</summary>
+    public static NotebookDocument From(NotebookDocument published, WorkspaceLinks links)
+    {
+        var reader = new LearnerNotebook();
+        return published.WithCells(published.Cells.Select(cell => cell.Kind switch
+        {
+            CellKind.Code => reader.Clear(cell),
+            CellKind.Markdown => cell.WithSource(reader.Fold(links.RewriteMarkdown(cell.Source, published.Path))),
+            _ => cell,
+        }));
+    }
+
+    private Cell Clear(Cell code)
+    {
+        if (_hasAsked && !code.Outputs.IsEmpty)
+            (_hasAsked, _isInAnswer) = (false, true);
+        return code.WithOutputs([], executionCount: null);
+    }
+
+    private string Fold(string markdown)
+    {
+        var document = MarkdownHtml.Parse(markdown);
+        Prompts.Mark(document);
+        var breaks = document.Where(block => block is HeadingBlock || Prompts.Asks(block)).ToList();
+        var end = breaks.Count == 0 ? markdown.Length : breaks[0].Span.Start;
+        var answer = _isInAnswer ? markdown[..end].TrimEnd() : "";
+        if (breaks.Count > 0)
+            (_hasAsked, _isInAnswer) = (Prompts.Asks(breaks[^1]), false);
+        return answer.Length == 0 ? markdown : $"{FoldStart}{answer}{FoldEnd}\n\n{markdown[end..]}".TrimEnd();
+    }
+}

@@ -1,0 +1,97 @@
+using System.Text;
+using Fundamentals.Cli.Pages;
+using Fundamentals.Cli.Running;
+using Fundamentals.Notebooks.Documents;
+
+namespace Fundamentals.Cli.Workspaces;
+
+/// <summary>Decides which of the course's files a workspace gets, where they go and how they change on the way.</summary>
+internal static class WorkspaceContents
+{
+    private const string Libraries = $"{Repository.WorkspaceFolderName}/lib";
+
+    private static readonly string[] LibraryExtensions = [".dll", ".pdb", ".xml"];
+
+    // Each course folder, its place in the workspace and the files that are taken from it.
+    private static readonly (string From, string To, string[] Extensions)[] Folders =
+    [
+        (Repository.NotebooksFolderName, "", [".ipynb", ".csx"]),
+        ("docs", "docs", [".md", ".png", ".svg", ".yaml"]),
+        ("benchmarks", "benchmarks", [".md"]),
+        ("src/Fundamentals", "src/Fundamentals", [".cs"]),
+        ("src/Fundamentals.Charts", "src/Fundamentals.Charts", [".cs"]),
+        ("src/Fundamentals.Exercises", "src/Fundamentals.Exercises", [".cs"]),
+        ("src/Fundamentals.Integrations", "src/Fundamentals.Integrations", [".cs"]),
+        ("src/Fundamentals.Labs", "src/Fundamentals.Labs", [".cs"]),
+        ("src/Fundamentals.Kernel", "src/Fundamentals.Kernel", [".md"]),
+        ("artifacts/bin/Fundamentals.Exercises", $"{Libraries}/course", LibraryExtensions),
+        ("artifacts/bin/Fundamentals.Labs", $"{Libraries}/labs", LibraryExtensions),
+    ];
+
+    private static readonly string[] SkippedFolders = ["Compatibility", "runtimes"];
+
+    private static readonly (string Resource, string Name)[] Templates =
+    [
+        ("workspace-readme.txt", "README.md"),
+        ("workspace-settings.json", ".vscode/settings.json"),
+        ("workspace-extensions.json", ".vscode/extensions.json"),
+    ];
+
+    /// <summary>Prepares every file of a workspace.</summary>
+    /// <param name="course">A built checkout, or the course that the tool carries.</param>
+    /// <exception cref="UserException">One of the course's notebooks is damaged.</exception>
+    public static IReadOnlyList<WorkspaceFile> Of(Repository course)
+    {
+        var names = Folders.SelectMany(folder => FilesIn(course, folder)).ToDictionary(StringComparer.Ordinal);
+        var links = new WorkspaceLinks(names);
+        IEnumerable<WorkspaceFile> files =
+        [
+            .. NativeLibraries().Select(path => new WorkspaceFile($"{Libraries}/course/{Path.GetFileName(path)}", File.ReadAllBytes(path))),
+            .. names.Select(file => new WorkspaceFile(file.Value, Convert(file.Key, links))),
+            .. Templates.Select(template => new WorkspaceFile(template.Name, Encoding.UTF8.GetBytes(BookAssets.ReadText(template.Resource)))),
+            new($"{Libraries}/.gitignore", "*\n"u8.ToArray()),
+        ];
+        return [.. files.DistinctBy(file => file.Name).OrderBy(file => file.Name, StringComparer.Ordinal)];
+    }
+
+    /// <summary>Tells whether a workspace in a folder would be mixed up with the files that it's copied from.</summary>
+    public static bool Overlaps(Repository course, string target) => target == course.Root || Folders.Any(folder =>
+        (target + Path.DirectorySeparatorChar).StartsWith(
+            Path.GetFullPath(folder.From, course.Root) + Path.DirectorySeparatorChar, StringComparison.Ordinal));
+
+    private static IEnumerable<(string Path, string Name)> FilesIn(Repository course, (string From, string To, string[] Extensions) folder)
+    {
+        var source = Path.GetFullPath(folder.From, course.Root);
+        return from path in Directory.Exists(source) ? Directory.GetFiles(source, "*", SearchOption.AllDirectories) : []
+               let parts = Path.GetRelativePath(source, path).Split(Path.DirectorySeparatorChar)
+               where folder.Extensions.Contains(Path.GetExtension(path))
+               where !parts.Any(part => part.StartsWith('.') || SkippedFolders.Contains(part))
+               select (path, $"{folder.To}/{string.Join('/', parts)}".TrimStart('/'));
+    }
+
+    // This program carries SQLite for every platform, and the runtime has already picked the right folder.
+    private static IEnumerable<string> NativeLibraries() => ((string?)AppContext.GetData("NATIVE_DLL_SEARCH_DIRECTORIES") ?? "")
+        .Split(Path.PathSeparator)
+        .Where(folder => Path.GetFileName(Path.TrimEndingDirectorySeparator(folder)) == "native")
+        .SelectMany(folder => Directory.GetFiles(folder, "*sqlite*"));
+
+    private static byte[] Convert(string path, WorkspaceLinks links) => Path.GetExtension(path) switch
+    {
+        ".ipynb" => Encoding.UTF8.GetBytes(LearnerNotebook.From(Load(path), links).ToJson()),
+        ".md" => Encoding.UTF8.GetBytes(links.RewriteMarkdown(InputFile.ReadText(path), path)),
+        ".csx" => Encoding.UTF8.GetBytes(links.RewriteReferences(InputFile.ReadText(path), path)),
+        _ => File.ReadAllBytes(path),
+    };
+
+    private static NotebookDocument Load(string path)
+    {
+        try
+        {
+            return NotebookDocument.Load(path);
+        }
+        catch (NotebookFormatException e)
+        {
+            throw new UserException($"{e.Message} Restore or remove that file, then run init again.");
+        }
+    }
+}

@@ -1,0 +1,37 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Fundamentals.Cli.Running;
+using Fundamentals.Notebooks.Documents;
+
+namespace Fundamentals.Cli.Workspaces;
+
+/// <summary>A file that the course puts in a workspace.</summary>
+/// <param name="Name">Its path within the workspace, with forward slashes.</param>
+/// <param name="Content">Its bytes.</param>
+internal sealed record WorkspaceFile(string Name, byte[] Content)
+{
+    /// <summary>Gets a hash that changes when a learner works in the file. It's part of the manifest's format.</summary>
+    public string Fingerprint { get; } = Convert.ToHexStringLower(SHA256.HashData(IsNotebook(Name) ? Cells(Content) : Content));
+
+    /// <summary>Tells whether a file is a notebook.</summary>
+    public static bool IsNotebook(string name) => name.EndsWith(".ipynb", StringComparison.Ordinal);
+
+    /// <summary>Tells whether a file is in the hidden folder, which holds nothing of the learner's.</summary>
+    public static bool IsInternal(string name) => name.StartsWith($"{Repository.WorkspaceFolderName}/", StringComparison.Ordinal);
+
+    // Editors reformat a notebook and add metadata as soon as they open it, which doesn't count as work.
+    private static byte[] Cells(byte[] content)
+    {
+        try
+        {
+            var cells = NotebookDocument.Parse(Encoding.UTF8.GetString(content), "notebook.ipynb").Cells;
+            return JsonSerializer.SerializeToUtf8Bytes(
+                cells.Select(cell => new object?[] { cell.Kind.ToString(), cell.Source, cell.Tags, cell.ExecutionCount, cell.Outputs.Length }));
+        }
+        catch (NotebookFormatException)
+        {
+            return content;
+        }
+    }
+}
