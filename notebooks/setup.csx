@@ -1,5 +1,5 @@
-// The first cell of every chapter imports this file: the libraries of the course, built into artifacts/bin, and the
-// names that chapters use. Build them with: dotnet build -c Release
+// The first cell of every chapter imports this file. It loads the course's libraries and the namespaces that chapters use.
+// If a library is missing, run `dotnet build -c Release` in a checkout, or `init` again in a workspace.
 #r "../artifacts/bin/Fundamentals.Exercises/Fundamentals.dll"
 #r "../artifacts/bin/Fundamentals.Exercises/Fundamentals.Charts.dll"
 #r "../artifacts/bin/Fundamentals.Exercises/Fundamentals.Exercises.dll"

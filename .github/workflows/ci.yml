@@ -25,12 +25,14 @@ jobs:
   # Everything, with Jupyter and a browser. Nothing may skip here, and every night nothing is shortened.
   linux:
     runs-on: ubuntu-latest
-    timeout-minutes: 90
+    timeout-minutes: 120
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
+      - uses: mamba-org/setup-micromamba@v2
+        if: github.event_name == 'schedule'
       - run: ${{ github.event_name == 'schedule' && '.ci/full' || '.ci/run' }}
         env:
           # Recorded histories of other projects, which this repository does not hold.

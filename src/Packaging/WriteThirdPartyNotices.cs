@@ -33,6 +33,9 @@ public sealed class WriteThirdPartyNotices : Microsoft.Build.Utilities.Task
     [Required]
     public string[] Texts { get; set; }
 
+    /// <summary>Gets or sets the packages that declare no license, each with a <c>License</c> to print instead.</summary>
+    public ITaskItem[] UndeclaredLicenses { get; set; } = new ITaskItem[0];
+
     /// <summary>Gets or sets the file to write.</summary>
     [Required]
     public string OutputFile { get; set; }
@@ -64,10 +67,12 @@ public sealed class WriteThirdPartyNotices : Microsoft.Build.Utilities.Task
 
     private string Describe(Package package)
     {
-        if (package.License == null)
-            Log.LogError($"{package.Name} declares no license, so it can't be redistributed. Check its terms or remove it.");
+        var license = package.License
+            ?? UndeclaredLicenses.FirstOrDefault(item => item.ItemSpec == package.Name)?.GetMetadata("License");
+        if (license == null)
+            Log.LogError($"{package.Name} declares no license. Check its terms, then add an UndeclaredLicense item for it.");
         var copyright = package.Field("copyright") ?? $"By {package.Field("authors")}";
-        var lines = new[] { $"{package.Name} {package.Field("version")}", copyright, package.License, package.Source };
+        var lines = new[] { $"{package.Name} {package.Field("version")}", copyright, license, package.Source };
         return string.Join("\n  ", lines.Where(line => line != null));
     }
 

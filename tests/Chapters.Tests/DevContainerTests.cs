@@ -6,14 +6,29 @@ public sealed class DevContainerTests(NewContainer container)
 {
     [Fact]
     [Trait("Runs", "InFull")]
-    public async Task PostCreate_InACleanFolder_MakesTheFirstNotebookFindItsKernel()
+    public async Task Setup_InACleanFolder_MakesTheFirstNotebookFindItsKernel()
     {
         var python = await Jupyter.RequirePythonAsync("jupyter_client");
         Assert.SkipWhen(OperatingSystem.IsWindows(), "A container runs Linux.");
 
+        var opened = (string)NewContainer.Configuration["customizations"]!["codespaces"]!["openFiles"]![0]!;
+
         var said = await container.RunAsync(
-            python, [Path.Combine(AppContext.BaseDirectory, "jupyter", "first_cell.py"), "notebooks/00-start-here.ipynb", "ConsistentHashRing.Of(\"a\", \"b\").Nodes.Count"]);
+            python, [Path.Combine(AppContext.BaseDirectory, "jupyter", "first_cell.py"), opened, "ConsistentHashRing.Of(\"a\", \"b\").Nodes.Count"]);
 
         Assert.Equal(["kernel: C# (Fundamentals)", "status: ok", "result: 2", "status: ok"], said.Split('\n', StringSplitOptions.RemoveEmptyEntries));
+        Assert.Contains("<details>", await File.ReadAllTextAsync(Path.Combine(container.Repository, opened)));
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task UpdateContent_WithTheSameSources_DoesNotBuildTheKernelAgain()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "A container runs Linux.");
+
+        var said = await container.RunAsync("sh", ["-c", (string)NewContainer.Configuration["updateContentCommand"]!]);
+
+        Assert.Contains("needed no changes", said);
+        Assert.DoesNotContain("Building the kernel", said);
     }
 }

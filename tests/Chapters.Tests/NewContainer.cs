@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Fundamentals.Cli.Kernelspecs;
 using Fundamentals.Exercises;
 using Fundamentals.Notebooks.Documents;
@@ -6,7 +7,7 @@ using Fundamentals.Notebooks.Kernelspecs;
 namespace Chapters.Tests;
 
 /// <summary>
-/// What a new dev container is: a clean copy of the repository in which its post-create script has run, with a home of its
+/// What a new dev container is: a clean copy of the repository in which its setup scripts have run, with a home of its
 /// own. That takes minutes, so that only a whole run does it; otherwise the copy is given what was built beside these tests.
 /// Made once, when a test first asks for it.
 /// </summary>
@@ -18,6 +19,8 @@ public sealed class NewContainer : IDisposable
     private readonly Lazy<Task> _created;
 
     public NewContainer() => _created = new(CreateAsync);
+
+    public static JsonNode Configuration { get; } = JsonNode.Parse(File.ReadAllText(Path.Combine(Book.Root, ".devcontainer", "devcontainer.json")))!;
 
     public string Repository => _folder["repository"];
 
@@ -72,12 +75,14 @@ public sealed class NewContainer : IDisposable
         if (!Sweep.IsWhole)
         {
             Directory.CreateSymbolicLink(_folder["repository/artifacts"], Path.Combine(Book.Root, "artifacts"));
-            await new KernelInstaller(new BuiltKernel()).InstallAsync(_folder["jupyter/kernels"], KernelSpec.DefaultName, force: false, CancellationToken.None);
+            var kernel = new PrebuiltKernel(Path.Combine(Book.Root, "artifacts", "bin", "Fundamentals.Kernel"));
+            await new KernelInstaller(kernel).InstallAsync(_folder["jupyter/kernels"], KernelSpec.DefaultName, force: false, CancellationToken.None);
             return;
         }
 
         CopyNuGetConfiguration();
-        await EndWellAsync("bash", [".devcontainer/post-create.sh"]);
+        await EndWellAsync("sh", ["-c", (string)Configuration["onCreateCommand"]!]);
+        await EndWellAsync("sh", ["-c", (string)Configuration["updateContentCommand"]!]);
     }
 
     // A clone has what is committed; this has the same files as they are now.
@@ -109,23 +114,6 @@ public sealed class NewContainer : IDisposable
         var (exitCode, output, error) = await run.EndAsync();
         Assert.True(exitCode == 0, output + error);
         return output;
-    }
-}
-
-/// <summary>The kernel as it was built, not compiled ahead: publishing takes minutes.</summary>
-internal sealed class BuiltKernel : IKernelPublisher
-{
-    public Task<string?> PublishAsync(string folder, CancellationToken cancellationToken)
-    {
-        var built = Path.Combine(Book.Root, "artifacts", "bin", "Fundamentals.Kernel");
-        foreach (var file in Directory.EnumerateFiles(built, "*", SearchOption.AllDirectories))
-        {
-            var copy = Path.Combine(folder, Path.GetRelativePath(built, file));
-            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
-            File.Copy(file, copy);
-        }
-
-        return Task.FromResult<string?>(null);
     }
 }
 

@@ -12,7 +12,8 @@ namespace Fundamentals.Cli.Kernelspecs;
 /// <param name="readyToRun">Whether to try to compile ahead.</param>
 internal sealed class DotnetPublisher(string project, bool readyToRun = true) : IKernelPublisher
 {
-    // The kernel's project announces each step of its build with this prefix.
+    // With this option, the kernel's project prints a line with the prefix for each step of its build.
+    private const string ShowSteps = "-p:ShowSteps=true";
     private const string StepPrefix = "Step: ";
 
     /// <summary>Gets a callback that receives a line for each step of the build.</summary>
@@ -27,13 +28,14 @@ internal sealed class DotnetPublisher(string project, bool readyToRun = true) : 
         Report($"{StepPrefix}Restoring packages");
         if (readyToRun)
         {
-            string[] options = ["-r", RuntimeInformation.RuntimeIdentifier, "--self-contained", "false", "-p:PublishReadyToRun=true"];
+            string[] options =
+                ["-r", RuntimeInformation.RuntimeIdentifier, "--self-contained", "false", "-p:PublishReadyToRun=true", ShowSteps];
             var (code, _) = await DotnetPublish.RunAsync(project, folder, options, Report, cancellationToken);
             if (code == 0)
                 return null;
         }
 
-        var (plainCode, output) = await DotnetPublish.RunAsync(project, folder, [], Report, cancellationToken);
+        var (plainCode, output) = await DotnetPublish.RunAsync(project, folder, [ShowSteps], Report, cancellationToken);
         if (plainCode != 0)
             throw DotnetCommand.Failure("The kernel", "publish", output);
         return readyToRun

@@ -1,0 +1,13 @@
+#!/usr/bin/env bash
+# Runs once for each new container or Codespaces prebuild. The kernel comes first, because no notebook runs without it.
+set -euo pipefail
+cd "$(dirname "$0")/.."
+bash .devcontainer/install-kernel.sh
+
+# Each lab says which server it lacks, so the container is still useful if this fails.
+servers=(default-jre-headless etcd-server libmemcached-dev libzookeeper-java memcached nats-server postgresql redis-server)
+as_root=()
+[ "$(id -u)" -eq 0 ] || as_root=(sudo)
+if ! { "${as_root[@]}" apt-get update -qq && "${as_root[@]}" apt-get install -y -qq --no-install-recommends "${servers[@]}"; }; then
+    echo "The labs' servers could not be installed."
+fi

@@ -1,0 +1,94 @@
+using System.Net;
+using System.Net.Sockets;
+using Chapters.Tests.Pages;
+using Fundamentals.Notebooks.Display;
+using Fundamentals.Notebooks.Documents;
+using Microsoft.Playwright;
+
+namespace Chapters.Tests.Packaging;
+
+/// <summary>The tool's commands, in a folder that has nothing to do with the course.</summary>
+[Collection(InstalledTool.Collection)]
+[Trait("Runs", "InFull")]
+public sealed class ToolTests(InstalledTool tool) : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    [Fact]
+    public async Task Serve_RunsCellsInTheBrowser_AndItsDownloadRunsInAWorkspace()
+    {
+        Chromium.Require();
+        await tool.RunAsync(_folder.Path, "init", "mine");
+        _folder.Write("notebooks/unrelated.ipynb", "not ours");
+        var port = FreePort();
+        using var serve = new ProgramRun(tool.Program, ["serve", "--port", $"{port}"], _folder.Path);
+        await serve.SaysAsync("Press Ctrl-C");
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await OfflineBrowser.LaunchAsync(playwright);
+        var page = await browser.NewPageAsync();
+        page.SetDefaultTimeout(OpenPage.Patience);
+
+        await page.GotoAsync($"http://localhost:{port}/00-start-here.html");
+        await page.Locator("#cell-1 .edit").ClickAsync();
+        await page.Locator("#cell-1 .cm-content").FillAsync("#!import \"setup.csx\"\n$\"{6 * 7} from my edit\"");
+        await page.Keyboard.PressAsync("Control+Enter");
+        await page.GetByText("42 from my edit").WaitForAsync();
+        await page.Locator(".opener").ClickAsync();
+        var download = await page.RunAndWaitForDownloadAsync(() => page.GetByText("Download as a notebook").ClickAsync());
+        await download.SaveAsAsync(_folder["mine/downloaded.ipynb"]);
+        await tool.RunAsync(_folder["mine"], "run", "downloaded.ipynb");
+
+        Assert.Contains("42 from my edit", _folder.Read("mine/book/downloaded.html"));
+        Assert.False(Directory.Exists(_folder["book"]), "serve rendered the book again instead of using the packaged one.");
+    }
+
+    [Fact]
+    public async Task Run_WithoutArguments_WritesTheCourseIntoTheCurrentFolder()
+    {
+        await tool.RunAsync(_folder.Path, "run");
+
+        Assert.All(Book.Notebooks, notebook => Assert.True(_folder.Has($"book/{Path.ChangeExtension(notebook.Data, "html")}")));
+    }
+
+    [Fact]
+    public async Task Check_DecidesAHistory()
+    {
+        _folder.Write("history.edn", """
+            {:process 0, :type :invoke, :f :write, :value 1}
+            {:process 0, :type :ok, :f :write, :value 1}
+            """);
+
+        Assert.Contains("yes", await tool.RunAsync(_folder.Path, "check", "--model", "register", "history.edn"));
+    }
+
+    /// <summary>Chapter 12 needs SQLite's native library, and the lab needs the second set of libraries.</summary>
+    [Theory]
+    [InlineData("12-messages.ipynb")]
+    [InlineData("labs/3-acknowledged-and-lost.ipynb")]
+    public async Task Install_GivesAKernelThatRunsTheWorkspace(string notebook)
+    {
+        var python = await Jupyter.RequirePythonAsync("jupyter_client", "nbclient");
+        var installed = await tool.RunAsync(_folder.Path, "install");
+        await tool.RunAsync(_folder.Path, "init");
+        var path = _folder[$"my-course/{notebook}"];
+
+        var execute = Path.Combine(AppContext.BaseDirectory, "jupyter", "execute.py");
+        await tool.SucceedAsync(python, _folder.Path, execute, path, Path.GetDirectoryName(path)!, _folder["executed.ipynb"]);
+
+        Assert.DoesNotContain("Building", installed);
+        Assert.Contains("\"jupyter.completionTriggerCharacters\"", installed);
+        Assert.Equal(CountResults(Book.PathOf(notebook)), CountResults(_folder["executed.ipynb"]));
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private static int CountResults(string notebook) =>
+        NotebookDocument.Load(notebook).Cells.SelectMany(cell => cell.Outputs).OfType<ResultOutput>().Count();
+
+    internal static int FreePort()
+    {
+        using var listener = new TcpListener(IPAddress.Loopback, 0);
+        listener.Start();
+        return ((IPEndPoint)listener.LocalEndpoint).Port;
+    }
+}

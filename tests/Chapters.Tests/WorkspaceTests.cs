@@ -1,0 +1,63 @@
+using System.Text;
+using Fundamentals.Cli.Pages;
+using Fundamentals.Cli.Running;
+using Fundamentals.Cli.Workspaces;
+using Fundamentals.Notebooks.Documents;
+using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
+
+namespace Chapters.Tests;
+
+/// <summary>What <c>init</c> makes of the real course.</summary>
+public sealed class WorkspaceTests
+{
+    private static readonly Dictionary<string, byte[]> Files =
+        WorkspaceContents.Of(new Repository(Book.Root)).ToDictionary(file => file.Name, file => file.Content);
+
+    public static TheoryData<string> Notebooks => [.. Book.Notebooks.Concat(Book.Labs).Select(row => row.Data)];
+
+    [Theory]
+    [MemberData(nameof(Notebooks))]
+    public void Notebook_KeepsItsCodeAndLinks_AndFoldsAnAnswerForEachPrediction(string name)
+    {
+        var (published, mine) = (NotebookDocument.Load(Book.PathOf(name)), Notebook(name));
+
+        Assert.Equal(Sources(published, CellKind.Code), Sources(mine, CellKind.Code));
+        Assert.Equal(Sources(published, CellKind.Markdown).SelectMany(Links).Count(), Texts(name).SelectMany(Links).Count());
+        var afterEachPrediction = string.Concat(Texts(name)).Split("**Predict.**").Skip(1);
+        Assert.All(afterEachPrediction, text => Assert.Contains("<details>", text));
+    }
+
+    [Fact]
+    public void Links_AllLeadToFilesInTheWorkspace()
+    {
+        var targets = (
+            from name in Files.Keys
+            from link in Texts(name).SelectMany(Links)
+            let target = new Uri(new Uri($"http://workspace/root/{name}"), link)
+            where target.Host == "workspace"
+            select (name, Path: Uri.UnescapeDataString(target.AbsolutePath))).ToList();
+
+        Assert.True(targets.Count > 500, $"Only {targets.Count} links were found.");
+        Assert.All(targets, link => Assert.True(Files.ContainsKey(link.Path["/root/".Length..]), $"{link.name}: {link.Path}"));
+    }
+
+    [Fact]
+    public void Libraries_IncludeSqliteForThisPlatform() => Assert.Contains(
+        $".fundamentals/lib/course/{(OperatingSystem.IsWindows() ? "e_sqlite3.dll" : OperatingSystem.IsMacOS() ? "libe_sqlite3.dylib" : "libe_sqlite3.so")}",
+        Files.Keys);
+
+    private static NotebookDocument Notebook(string name) => NotebookDocument.Parse(Encoding.UTF8.GetString(Files[name]), name);
+
+    private static IEnumerable<string> Sources(NotebookDocument notebook, CellKind kind) =>
+        notebook.Cells.Where(cell => cell.Kind == kind).Select(cell => cell.Source);
+
+    private static IEnumerable<string> Texts(string name) => Path.GetExtension(name) switch
+    {
+        ".ipynb" => Sources(Notebook(name), CellKind.Markdown),
+        ".md" => [Encoding.UTF8.GetString(Files[name])],
+        _ => [],
+    };
+
+    private static IEnumerable<string> Links(string markdown) => MarkdownHtml.Parse(markdown).Descendants<LinkInline>().Select(link => link.Url!);
+}

@@ -1,0 +1,217 @@
+using System.Text;
+using System.Text.Json.Nodes;
+using Fundamentals.Cli.Running;
+using Fundamentals.Cli.Workspaces;
+using Fundamentals.Exercises;
+
+namespace Fundamentals.Cli.Tests.Workspaces;
+
+public sealed class WorkspaceTests : IDisposable
+{
+    private const string Library = ".fundamentals/lib/course/Fundamentals.dll";
+    private const string Manifest = "mine/.fundamentals/workspace.json";
+
+    private readonly TemporaryFolder _folder = new();
+
+    [Fact]
+    public void Update_NewFolder_WritesEverythingAndSaysSo()
+    {
+        var report = Update(Edition(1));
+
+        Assert.Equal(["Created your workspace in mine.", "  Added: 2 notebooks, 2 supporting files."], report);
+        Assert.Equal(Edition(1), Edition(1).Select(file => (file.Name, _folder.Read($"mine/{file.Name}"))));
+    }
+
+    [Fact]
+    public void Update_SameCourse_ChangesNothing()
+    {
+        Update(Edition(1));
+        _folder.Write("mine/00.ipynb", Notebook("my answer"));
+
+        Assert.Equal(["Your workspace in mine needed no changes.", "  Kept your work in: 00.ipynb."], Update(Edition(1)));
+    }
+
+    [Fact]
+    public void Update_NewerCourse_AddsAndRefreshesButKeepsWork()
+    {
+        Update([.. Edition(1), ("old.md", "old"), ("annotated.md", "old")]);
+        _folder.Write("mine/00.ipynb", Notebook("my answer"));
+        _folder.Write("mine/annotated.md", "my notes");
+        _folder.Write("mine/11.ipynb", Notebook("my own chapter 11"));
+
+        var report = Update([.. Edition(2), ("11.ipynb", Notebook("new")), ("15.ipynb", Notebook("new"))]);
+
+        Assert.Equal(
+            [
+                "Updated your workspace in mine.",
+                "  Added: 15.ipynb.",
+                "  Refreshed: 01.ipynb, 2 supporting files.",
+                "  Removed: 1 supporting file.",
+                "  Kept your work in: annotated.md.",
+                "  Kept your version of: 00.ipynb, 11.ipynb. The course has a different one; to get it, rename yours and run init again.",
+            ],
+            report);
+        Assert.Equal(Notebook("my answer"), _folder.Read("mine/00.ipynb"));
+        Assert.Equal(Notebook("my own chapter 11"), _folder.Read("mine/11.ipynb"));
+        Assert.Equal("my notes", _folder.Read("mine/annotated.md"));
+        Assert.Equal(Notebook("second 2"), _folder.Read("mine/01.ipynb"));
+        Assert.False(_folder.Has("mine/old.md"));
+    }
+
+    [Fact]
+    public void Update_NotebookThatWasOnlyOpened_RefreshesItAndKeepsACopy()
+    {
+        Update(Edition(1));
+        var opened = JsonNode.Parse(_folder.Read("mine/00.ipynb"))!;
+        opened["metadata"]!["language_info"] = new JsonObject { ["name"] = "C#" };
+        _folder.Write("mine/00.ipynb", opened.ToString());
+
+        Update(Edition(2));
+
+        Assert.Equal(Notebook("first 2"), _folder.Read("mine/00.ipynb"));
+        Assert.Equal(opened.ToString(), File.ReadAllText(Assert.Single(Directory.GetFiles(_folder["mine/.fundamentals/replaced"], "00.*"))));
+    }
+
+    [Theory]
+    [InlineData("\"execution_count\":null", "\"execution_count\":1")]
+    [InlineData("\"outputs\":[]", "\"outputs\":[{\"output_type\":\"stream\",\"name\":\"stdout\",\"text\":\"7\"}]")]
+    [InlineData("\"tags\":[]", "\"tags\":[\"revisit\"]")]
+    [InlineData("\"cells\"", "half a merge conflict")]
+    public void Update_NotebookWithAnyOtherChange_KeepsIt(string original, string changed)
+    {
+        Update(Edition(1));
+        var mine = Notebook("first 1").Replace(original, changed);
+        _folder.Write("mine/00.ipynb", mine);
+
+        Update(Edition(2));
+
+        Assert.Equal(mine, _folder.Read("mine/00.ipynb"));
+    }
+
+    [Fact]
+    public void Update_DeletedChapterOrDamagedLibrary_RestoresIt()
+    {
+        Update(Edition(1));
+        File.Delete(_folder["mine/00.ipynb"]);
+        _folder.Write($"mine/{Library}", "");
+
+        Update(Edition(1));
+
+        Assert.Equal((Notebook("first 1"), "library 1"), (_folder.Read("mine/00.ipynb"), _folder.Read($"mine/{Library}")));
+    }
+
+    [Fact]
+    public void Update_FailingAtAnyWrite_LosesNothingAndALaterEditionCompletes()
+    {
+        // Three files are staged, the manifest is saved, the three are moved, and the manifest is saved again.
+        const int Writes = 8;
+        for (var failing = 1; failing <= Writes; failing++)
+        {
+            Update(Edition(1));
+            _folder.Write("mine/00.ipynb", Notebook("my answer"));
+            var remaining = failing;
+
+            var error = Assert.Throws<UserException>(() => Update(Edition(2), _ =>
+            {
+                if (--remaining == 0)
+                    throw new IOException("No space left on device.");
+            }));
+
+            Assert.Contains("No space left on device.", error.Message);
+            Assert.Contains(_folder.Read("mine/01.ipynb"), failing <= 4 ? [Notebook("second 1")] : (string[])[Notebook("second 1"), Notebook("second 2")]);
+            Update(Edition(3));
+            Assert.Equal(Notebook("my answer"), _folder.Read("mine/00.ipynb"));
+            Assert.Equal(Edition(3)[1..], Edition(3)[1..].Select(file => (file.Name, _folder.Read($"mine/{file.Name}"))));
+            Directory.Delete(_folder["mine"], recursive: true);
+        }
+    }
+
+    [Fact]
+    public void Update_WhileAnotherIsRunning_Refuses()
+    {
+        UserException? refusal = null;
+
+        Update(Edition(1), _ => refusal ??= Assert.Throws<UserException>(() => Update(Edition(2))));
+
+        Assert.Contains("another process", refusal!.Message);
+        Assert.Equal("setup 1", _folder.Read("mine/setup.csx"));
+    }
+
+    [Fact]
+    public void Update_ProgressInACheckout_IsMergedOnce()
+    {
+        const string Released = """{"version": 1, "solved": ["0.1", "10.2"]}""";
+        _folder.Write("notebooks/.progress.json", Released);
+        _folder.Write("mine/.progress.json", """{"version": 1, "solved": ["2.1"]}""");
+
+        Assert.Equal("  Carried over 2 solved exercises.", Update(Edition(1))[^1]);
+        Assert.Equal(["0.1", "10.2", "2.1"], ProgressFile.In(_folder["mine"]).Read().Solved.Order(StringComparer.Ordinal));
+        Assert.Equal(Released, _folder.Read("notebooks/.progress.json"));
+
+        File.Delete(_folder["mine/.progress.json"]);
+        Update(Edition(1));
+        Assert.False(_folder.Has("mine/.progress.json"));
+    }
+
+    [Theory]
+    [InlineData("notebooks/.progress.json", "mine/.progress.json")]
+    [InlineData("mine/.progress.json", "notebooks/.progress.json")]
+    public void Update_DamagedProgress_WarnsAndLeavesIt(string damaged, string intact)
+    {
+        _folder.Write(damaged, "{");
+        _folder.Write(intact, """{"version": 1, "solved": ["0.1"]}""");
+
+        var report = new Workspace(_folder["mine"]).Update([], [_folder["notebooks"]], TestContext.Current.CancellationToken);
+
+        Assert.StartsWith(_folder[damaged], Assert.Single(report.Warnings));
+        Assert.Equal("{", _folder.Read(damaged));
+    }
+
+    /// <summary>Pins version 1 of the format, including how fingerprints are computed.</summary>
+    [Fact]
+    public void Update_ManifestVersion1_IsUnderstood()
+    {
+        _folder.Write("mine/00.ipynb", Notebook("first 1"));
+        _folder.Write("mine/setup.csx", "setup 1");
+        _folder.Write(Manifest, """
+            {"version": 1, "importedProgress": [], "files": {
+              "00.ipynb": ["0a1622b294a7643872b49aad8cbb79470322beb7eec752a5ef16ef4dc6de05d9"],
+              "setup.csx": ["d6aa21a8eb449fd8cf9488483fc0e330b110f64ffa249c02c7da6ab5fd236593"]}}
+            """);
+
+        Assert.Contains("  Refreshed: 00.ipynb, 1 supporting file.", Update(Edition(2)));
+    }
+
+    [Theory]
+    [InlineData("", "is damaged")]
+    [InlineData("""{"version": 1}""", "is damaged")]
+    [InlineData("""{"version": 1, "importedProgress": [], "files": {"../outside.txt": []}}""", "is damaged")]
+    [InlineData("""{"version": 2, "layout": "new"}""", "newer version")]
+    public void Update_UnusableManifest_RefusesAndChangesNothing(string manifest, string reason)
+    {
+        Update(Edition(1));
+        _folder.Write(Manifest, manifest);
+
+        Assert.Contains(reason, Assert.Throws<UserException>(() => Update(Edition(2))).Message);
+        Assert.Equal((manifest, "setup 1"), (_folder.Read(Manifest), _folder.Read("mine/setup.csx")));
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private static string Notebook(string code) => NotebookText.Of(NotebookText.Code(code));
+
+    private static (string Name, string Text)[] Edition(int number) =>
+    [
+        ("00.ipynb", Notebook($"first {number}")),
+        ("01.ipynb", Notebook($"second {number}")),
+        ("setup.csx", $"setup {number}"),
+        (Library, $"library {number}"),
+    ];
+
+    private string[] Update((string Name, string Text)[] course, Action<string>? beforeWrite = null)
+    {
+        var files = course.Select(file => new WorkspaceFile(file.Name, Encoding.UTF8.GetBytes(file.Text))).ToList();
+        var workspace = new Workspace(_folder["mine"]) { BeforeWrite = beforeWrite };
+        return workspace.Update(files, [_folder["notebooks"]], TestContext.Current.CancellationToken).Describe("mine").Split(Environment.NewLine);
+    }
+}
