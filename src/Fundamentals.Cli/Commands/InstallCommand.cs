@@ -60,7 +60,7 @@ internal static class InstallCommand
               2. For completion after a dot, run "Preferences: Open User Settings (JSON)" and add:
                    "jupyter.completionTriggerCharacters": { "csharp": ["."] }
               3. Open a notebook and choose Select Kernel > Jupyter Kernel > {{KernelSpec.DisplayName}}.
-                 If it isn't listed, click the refresh button at the top of that list.
+                 If it isn't listed, click the Refresh icon at the top of that list.
             In Jupyter, the kernel is selected automatically.
 
             To remove it: {{removal}}
