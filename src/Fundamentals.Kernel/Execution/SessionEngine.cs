@@ -10,7 +10,7 @@ internal sealed class SessionEngine(CSharpSession session) : ICellEngine
     /// <param name="readLine">What answers a cell that asks for input.</param>
     public static async Task<ICellEngine> StartAsync(Func<string, bool, string> readLine)
     {
-        var session = new CSharpSession(new SessionOptions { ReadLine = readLine });
+        var session = new CSharpSession(new SessionOptions { ReadLine = readLine, CellsCanBeSkipped = true });
         await session.RunAsync("0", 0, _ => { });
         _ = session.WarmUpAsync();
         return new SessionEngine(session);

@@ -183,7 +183,8 @@ public sealed class CSharpSession : IDisposable
         catch (Exception failure)
         {
             interruption.Dispose();
-            var error = interruption.IsRequested && IsInterruption(failure) ? CellErrors.Interrupted() : CellErrors.From(failure, cell);
+            var error = interruption.IsRequested && IsInterruption(failure) ? CellErrors.Interrupted()
+                : CellErrors.From(failure, cell, _options.CellsCanBeSkipped);
             if (interruption.IsRequested && sink.OtherThreads is > 0 and var others)
                 sink.Emit(new StreamOutput(StreamName.Stderr, $"Code from this cell is still running on {others} other thread{(others == 1 ? "" : "s")}.\n"));
             sink.Emit(error);

@@ -14,26 +14,36 @@ internal static partial class CellErrors
     private const string Plain = "\u001b[0m";
     private const int MaxDiagnostics = 10;
     private const int MaxFrames = 30;
+    private const string RunCellsAbove =
+        "If an earlier cell defines or imports this name, run the cells above first (and again after a kernel restart).";
 
     /// <summary>The cell failed, in whatever way.</summary>
-    public static ErrorOutput From(Exception failure, string cell) => failure switch
+    /// <param name="failure">What was thrown.</param>
+    /// <param name="cell">The cell's name in errors, such as "Cell 7".</param>
+    /// <param name="cellsCanBeSkipped">Whether the cells above it might not have run.</param>
+    public static ErrorOutput From(Exception failure, string cell, bool cellsCanBeSkipped = false) => failure switch
     {
-        CellCompilationException compilation => From(compilation, cell),
+        CellCompilationException compilation => From(compilation, cell, cellsCanBeSkipped),
         CellDirectiveException directive => From(directive, cell),
         _ => Thrown(failure, cell),
     };
 
     /// <summary>The code did not compile.</summary>
-    private static ErrorOutput From(CellCompilationException failure, string cell)
+    private static ErrorOutput From(CellCompilationException failure, string cell, bool cellsCanBeSkipped)
     {
         var lines = ImmutableArray.CreateBuilder<string>();
         foreach (var error in failure.Errors.Take(MaxDiagnostics))
             AddDiagnostic(lines, error);
         if (failure.Errors.Count > MaxDiagnostics)
             lines.Add($"{failure.Errors.Count - MaxDiagnostics} more errors.");
+        if (cellsCanBeSkipped && failure.Errors.Any(IsUnknownName))
+            lines.Add(RunCellsAbove);
         var first = failure.Errors[0];
         return new ErrorOutput("CompilationError", $"{first.Id}: {MessageOf(first)}", lines.ToImmutable(), first.Path == cell ? first.Line + 1 : null);
     }
+
+    // An unknown variable or function, an unknown type, and a namespace whose library isn't referenced yet.
+    private static bool IsUnknownName(CellDiagnostic error) => error.Id is "CS0103" or "CS0246" or "CS0234";
 
     /// <summary>The code compiled, with warnings.</summary>
     public static string Warnings(IEnumerable<CellDiagnostic> warnings) => string.Concat(warnings.Take(MaxDiagnostics).Select(warning =>

@@ -15,4 +15,10 @@ public sealed record SessionOptions
     /// fails with an error that says input is not available here.
     /// </summary>
     public Func<string, bool, string>? ReadLine { get; init; }
+
+    /// <summary>
+    /// Gets a value indicating whether the user can run a cell without running the ones above it, as in Jupyter. If so,
+    /// an error about an unknown name suggests running them. Default: false.
+    /// </summary>
+    public bool CellsCanBeSkipped { get; init; }
 }

@@ -29,6 +29,20 @@ public sealed class RunningKernelTests(RunningKernel kernel) : IClassFixture<Run
         Assert.Equal(string.Concat(Enumerable.Range(0, 100_000).Select(i => $"{i}\n")), text.ReplaceLineEndings("\n"));
     }
 
+    [Theory]
+    [InlineData("Trace trace = null;", true)]
+    [InlineData("sim.Run();", true)]
+    [InlineData("using System.NotReferenced;", true)]
+    [InlineData("int count = \"three\";", false)]
+    [InlineData("throw new InvalidOperationException(\"CS0103\");", false)]
+    public void Execute_FailingCell_SuggestsTheCellsAboveOnlyForAnUnknownName(string code, bool suggests)
+    {
+        var error = _client.Run(code).Published.Single(message => message.Type == "error");
+
+        var lastLine = error.Content["traceback"]!.AsArray()[^1]!.GetValue<string>();
+        Assert.Equal(suggests, lastLine.Contains("run the cells above", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Execute_BehindAFailingCell_IsAborted()
     {
