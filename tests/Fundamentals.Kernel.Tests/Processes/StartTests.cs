@@ -82,7 +82,7 @@ public sealed class StartTests : IDisposable
     [Fact]
     public async Task Parent_Killed_KernelEndsToo()
     {
-        Assert.SkipWhen(OperatingSystem.IsWindows(), "JPY_PARENT_PID is a handle on Windows, where the client ends the kernel itself.");
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "The client here is a shell script. ParentWatchTests covers Windows handles.");
         var connection = Connections.New();
         var path = _folder.Write("connection.json", connection.ToJson());
         var script = $"JPY_PARENT_PID=$$ dotnet '{BuiltKernel.ProgramPath}' '{path}' & echo $! > '{_folder["pid"]}'; wait";
