@@ -9,6 +9,9 @@ namespace Fundamentals.Exercises;
 /// </summary>
 internal static class ExerciseHtml
 {
+    // Traces are aligned with spaces, and VS Code's output area doesn't give <code> a monospaced font by itself.
+    private const string CodeStyle = "white-space:pre-wrap;font-family:ui-monospace,Menlo,Consolas,monospace";
+
     public static string Of(CheckResult result)
     {
         var html = new StringBuilder()
@@ -22,7 +25,7 @@ internal static class ExerciseHtml
             foreach (var (name, value) in rows)
             {
                 if (value is not null)
-                    html.Append($"""<tr><th scope="row" style="text-align:left;vertical-align:top;padding-right:12px">{name}</th><td style="text-align:left"><code style="white-space:pre-wrap">{Encode(value)}</code></td></tr>""");
+                    html.Append($"""<tr><th scope="row" style="text-align:left;vertical-align:top;padding-right:12px">{name}</th><td style="text-align:left"><code style="{CodeStyle}">{Encode(value)}</code></td></tr>""");
             }
 
             html.Append("</table>");

@@ -38,6 +38,14 @@ public sealed class ExerciseFormatterTests
         Assert.Contains("&quot;a&quot;", html);
     }
 
+    [Fact]
+    public void Html_OfATrace_KeepsItsColumnsWithoutThePagesStylesheet()
+    {
+        var html = (Wrong with { Tried = "1 ms   send\n12 ms  drop" }).ToDisplayString("text/html");
+
+        Assert.Matches("""<code style="white-space:pre-wrap;font-family:[^"]*\bmonospace">1 ms   send\n12 ms""", html);
+    }
+
     [Theory]
     [InlineData(CheckStatus.NotSolved, "○ Not solved yet")]
     [InlineData(CheckStatus.Wrong, "✘ Not right yet")]
