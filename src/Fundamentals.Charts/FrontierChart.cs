@@ -32,7 +32,7 @@ public static class FrontierChart
         var layout = new Layout().With(
             ("height", HouseStyle.TopMargin + LegendHeight + FrontierLabels.Height + FrontierLabels.BottomMargin),
             ("margin", Attributes.Of(("t", HouseStyle.TopMargin + LegendHeight), ("b", FrontierLabels.BottomMargin))),
-            ("xaxis", Draw(x, PlotlyText.TitleLine, betterX, all.Select(point => point.X), across)),
+            ("xaxis", Draw(x, PlotlyText.WideLine, betterX, all.Select(point => point.X), across)),
             ("yaxis", Draw(y, PlotlyText.AxisLine, betterY, all.Select(point => point.Y), up)),
             ("hovermode", "closest"),
             ("showlegend", true),

@@ -137,10 +137,10 @@ public sealed class PictureTests
     }
 
     [Fact]
-    public void Title_LongerThanALine_IsBrokenAndGetsRoom()
+    public void Title_TooLongForANarrowEditor_IsBrokenAndGetsRoom()
     {
         var chart = Chart.Line<int, int, string>(x: new[] { 1 }, y: new[] { 1 });
-        var words = string.Join(' ', Enumerable.Repeat("word", 30));
+        var words = string.Join(' ', Enumerable.Repeat("word", 15));
 
         var layout = Figure.Parse(Picture.Of(chart, words, "1 point"))["layout"]!;
 

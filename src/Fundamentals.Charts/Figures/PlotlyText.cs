@@ -5,8 +5,14 @@ namespace Fundamentals.Charts;
 /// <summary>Text as plotly.js draws it: it understands a few HTML tags and entities, and breaks no lines by itself.</summary>
 internal static class PlotlyText
 {
-    /// <summary>The longest line, in characters, that a title of 17 pixels has room for at the width of the house style.</summary>
-    public const int TitleLine = 80;
+    /// <summary>
+    /// The longest line of a title, in characters. It fits the roughly 570 pixels that an editor with an open sidebar
+    /// leaves for output in a 1024-pixel window, because plotly.js clips a title instead of wrapping it.
+    /// </summary>
+    public const int TitleLine = 64;
+
+    /// <summary>The longest line, in characters, of smaller text that may span the chart.</summary>
+    public const int WideLine = 80;
 
     /// <summary>The longest line, in characters, of the title of an axis.</summary>
     public const int AxisLine = 40;

@@ -41,7 +41,7 @@ internal static class Arrows
             { End: { } lost } => $"{flight.Dropped}, at {At(lost)}",
             _ => "still in flight",
         };
-        var body = PlotlyText.Lines(Simulator.Message.LabelOf(message.Body), PlotlyText.TitleLine).Select(PlotlyText.Literal);
+        var body = PlotlyText.Lines(Simulator.Message.LabelOf(message.Body), PlotlyText.WideLine).Select(PlotlyText.Literal);
         return $"{PlotlyText.Literal($"{message.From} → {message.To}")}<br>{string.Join("<br>", body)}<br>"
             + $"message {message.Id}{(flight.IsCopy ? ", a duplicate" : "")}{(flight.IsDamaged ? ", corrupted in transit" : "")}: sent at {At(flight.Sent)}, {PlotlyText.Literal(end)}";
     }
