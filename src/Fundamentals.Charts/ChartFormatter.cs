@@ -5,8 +5,8 @@ using Plotly.NET;
 namespace Fundamentals.Charts;
 
 /// <summary>
-/// Lets a notebook show pictures: takes the place of the package Plotly.NET.Interactive, which was made for a kernel
-/// that is no longer kept.
+/// Displays charts in a notebook without a network. The Plotly.NET.Interactive package offers only HTML that loads its
+/// scripts from CDNs. If a notebook uses both, the one registered last writes the HTML of a <see cref="GenericChart"/>.
 /// </summary>
 public static class ChartFormatter
 {
