@@ -12,6 +12,7 @@ public sealed class PlotYourOwnExperimentTests : IDisposable
     private readonly TemporaryFolder _folder = new();
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Verify_TheNotebook_IsAsCommitted()
     {
         var cli = Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll");
