@@ -39,5 +39,9 @@ internal static class CliProcess
 
 internal sealed record CliResult(int ExitCode, string Output, string Error)
 {
+    public string Output { get; } = ConsoleText.Normalize(Output);
+
+    public string Error { get; } = ConsoleText.Normalize(Error);
+
     public string[] ErrorLines => Error.Split('\n', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries);
 }

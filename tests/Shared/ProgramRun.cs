@@ -35,7 +35,7 @@ internal sealed class ProgramRun : IDisposable
     public async Task<(int ExitCode, string Output, string Error)> EndAsync(TimeSpan? within = null)
     {
         await _process.WaitForExitAsync(TestContext.Current.CancellationToken).WaitAsync(within ?? LongestRun);
-        return (_process.ExitCode, await _output, await _error);
+        return (_process.ExitCode, ConsoleText.Normalize(await _output), ConsoleText.Normalize(await _error));
     }
 
     /// <summary>Waits until a text is on standard output; fails if the program ends without that.</summary>

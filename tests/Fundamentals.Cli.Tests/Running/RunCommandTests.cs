@@ -22,7 +22,7 @@ public sealed class RunCommandTests : IDisposable
         var result = await CliProcess.RunAsync(_folder["notebooks/deep"], "run");
 
         Assert.Equal((ExitCodes.Success, string.Empty), (result.ExitCode, result.Error));
-        Assert.EndsWith($"Open: {_folder["book/index.html"]}\n", result.Output.ReplaceLineEndings("\n"), StringComparison.Ordinal);
+        Assert.EndsWith($"Open: {_folder["book/index.html"]}\n", result.Output, StringComparison.Ordinal);
         Assert.Contains("<pre class=\"value\">42</pre>", _folder.Read("book/10-ten.html"), StringComparison.Ordinal);
         Assert.Contains("<a href=\"solutions/10-ten.html\">solutions</a>", _folder.Read("book/10-ten.html"), StringComparison.Ordinal);
         Assert.Contains("<title>10 &#183; Ten &#183; ", _folder.Read("book/10-ten.html"), StringComparison.Ordinal);
