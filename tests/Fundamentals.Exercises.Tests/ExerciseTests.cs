@@ -174,6 +174,18 @@ public sealed class ExerciseTests : IDisposable
     }
 
     [Fact]
+    public void Console_OutsideACheck_KeepsTheLineEndingOfTheOriginal()
+    {
+        using var original = new StringWriter { NewLine = "|" };
+        using var console = new CheckConsole.Writer(original);
+
+        console.WriteLine("one");
+        console.WriteLine(2);
+
+        Assert.Equal("one|2|", original.ToString());
+    }
+
+    [Fact]
     public void Check_Prints_KeepsWhatTheCaseShownPrinted()
     {
         var result = Chapter10.OwnerOnTheRing.Check(

@@ -52,7 +52,8 @@ internal static class CheckConsole
         public void Dispose() => Printed.Value = null;
     }
 
-    private sealed class Writer(TextWriter outside) : TextWriter
+    /// <summary>Captures what a check prints, and passes everything else on unchanged.</summary>
+    internal sealed class Writer(TextWriter outside) : TextWriter
     {
         public override Encoding Encoding => outside.Encoding;
 
@@ -74,9 +75,16 @@ internal static class CheckConsole
                 printed.Append(buffer[..Math.Min(buffer.Length, Most - printed.Length)]);
         }
 
-        public override void WriteLine() => Write(NewLine);
+        public override void WriteLine() => WriteLine("");
 
-        public override void WriteLine(string? value) => Write(value + NewLine);
+        // The original writer chooses its own line ending: a notebook's console uses \n, also on Windows.
+        public override void WriteLine(string? value)
+        {
+            if (Printed.Value is null)
+                outside.WriteLine(value);
+            else
+                Write(value + "\n");
+        }
 
         public override void Flush() => outside.Flush();
     }
