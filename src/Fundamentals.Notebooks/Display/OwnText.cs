@@ -65,7 +65,9 @@ internal static class OwnText
         TimeOnly time => time.ToString("HH:mm:ss.FFFFFFF", CultureInfo.InvariantCulture),
         IFormattable formattable => formattable.ToString(null, CultureInfo.InvariantCulture),
         _ when XmlNodes.Is(value.GetType()) => XmlNodes.MarkupOf(value),
-        _ => IsAwaited(value.GetType()) ? WriteAwaited(value) : value.ToString(),
+        _ when IsAwaited(value.GetType()) => WriteAwaited(value),
+        // XML and JSON nodes indent with the system's line ending, but a saved output must be the same everywhere.
+        _ => value.ToString()?.Replace(Environment.NewLine, "\n", StringComparison.Ordinal),
     };
 
     // Asked for its result, a task would wait for it.
