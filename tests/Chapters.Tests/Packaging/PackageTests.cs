@@ -70,7 +70,7 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
         var cache = Environment.GetEnvironmentVariable("NUGET_PACKAGES")
             ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
         // A package folder of its own keeps this build of our packages out of the machine's cache.
-        _folder.Write("UserTests.csproj", $"""
+        _folder.Write("Shop.Tests.csproj", $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
                 <TargetFramework>net10.0</TargetFramework>
