@@ -51,11 +51,16 @@ internal static class Prerequisites
             foreach (var (line, path) in imports.Where(file => willRun || File.Exists(file.Path)))
             {
                 if (!File.Exists(path))
-                    Problems.Add($"{place}: {line} names {DisplayPath.Of(path, folder)}, which does not exist.");
+                    Problems.Add($"{place}: {line} names {DisplayPath.Of(path, folder)}, which does not exist.{AdviceFor(path)}");
                 else if (_visited.Add(path))
                     Visit(Read(path, $"{place}: {line}"), DisplayPath.Of(path, folder), Path.GetDirectoryName(path)!);
             }
         }
+
+        // The tool's users have no checkout, so this is usually a chapter that they downloaded from the book.
+        private static string AdviceFor(string missing) => Repository.Packaged is not null && Path.GetFileName(missing) == "setup.csx"
+            ? " Move the notebook into a workspace, which 'fundamentals init' creates."
+            : "";
 
         private string Read(string path, string directive)
         {

@@ -24,6 +24,8 @@ internal sealed class VerifyRun(string folder, IRunReport report, TextWriter out
     public async Task<int> RunAsync(IReadOnlyList<string> named, CancellationToken cancellationToken)
     {
         var selection = NotebookSelection.Read(named, folder);
+        if (named.Count == 0 && selection.Repository is { IsWorkspace: true })
+            throw new UserException("A workspace starts without outputs to compare with. Name a notebook that you have run and saved.");
         var root = selection.Repository?.Notebooks ?? folder;
         var keep = KeepIn is null ? null : OutputPath.Check(Keep, KeepIn, folder);
         if (File.Exists(keep))
