@@ -34,19 +34,20 @@ internal sealed class CheckRun(string folder, TextWriter output, TextWriter erro
     public int Run(IReadOnlyList<string> files)
     {
         CheckExplainTo();
-        var checkedFiles = new List<CheckedFile>();
+        var page = ExplainTo is null ? null : new ExplainPage(Check);
         var (isBad, isViolated, isUndecided) = (false, false, false);
         foreach (var file in files)
         {
             Limits.CancellationToken.ThrowIfCancellationRequested();
             try
             {
-                var result = CheckFile(file);
+                var budget = new FileBudget(Limits);
+                var result = CheckFile(file, budget);
                 isViolated |= result.Verdict.IsViolated;
                 isUndecided |= result.Verdict is Undecided;
-                if (ExplainTo is not null)
-                    checkedFiles.Add(result);
                 output.WriteLine(TerminalText.Line(result.ToString()));
+                if (page?.Add(result, budget) is { } note)
+                    output.WriteLine(TerminalText.Line($"{file}: {note}"));
             }
             catch (Exception e) when (e is HistoryFormatException or UnsuitableHistoryException or IOException or UnauthorizedAccessException)
             {
@@ -55,8 +56,8 @@ internal sealed class CheckRun(string folder, TextWriter output, TextWriter erro
             }
         }
 
-        if (checkedFiles.Count > 0)
-            WritePage(checkedFiles);
+        if (page is { IsEmpty: false })
+            WritePage(page);
         if (isBad)
             return ExitCodes.BadInput;
         if (isViolated)
@@ -74,9 +75,8 @@ internal sealed class CheckRun(string folder, TextWriter output, TextWriter erro
         OwnFile.Require("--explain", page);
     }
 
-    private CheckedFile CheckFile(string file)
+    private CheckedFile CheckFile(string file, FileBudget budget)
     {
-        var budget = new FileBudget(Limits);
         History history;
         try
         {
@@ -120,10 +120,10 @@ internal sealed class CheckRun(string folder, TextWriter output, TextWriter erro
         return review.Review(history, violated);
     }
 
-    private void WritePage(IReadOnlyList<CheckedFile> files)
+    private void WritePage(ExplainPage page)
     {
         var path = Path.GetFullPath(Path.Combine(folder, ExplainTo!));
-        OwnFile.Write("--explain", path, ExplainPage.Of(files, Check));
+        OwnFile.Write("--explain", path, page.ToHtml());
         output.WriteLine($"Drawn: {DisplayPath.Of(path, folder)}");
     }
 

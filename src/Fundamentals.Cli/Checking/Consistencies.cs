@@ -20,7 +20,7 @@ internal static class Consistencies
         ["monotonic-reads"] = (history, limits) => SessionGuarantees.Check(history, SessionGuarantee.MonotonicReads, limits),
         ["monotonic-writes"] = (history, limits) => SessionGuarantees.Check(history, SessionGuarantee.MonotonicWrites, limits),
         ["writes-follow-reads"] = (history, limits) => SessionGuarantees.Check(history, SessionGuarantee.WritesFollowReads, limits),
-        ["convergence"] = (history, _) => Convergence.Check(history),
+        ["convergence"] = CheckConvergence,
     };
 
     public static IEnumerable<string> Names => [Default, "sequential", .. OfRegisters.Keys];
@@ -36,4 +36,16 @@ internal static class Consistencies
         _ when model == Register => OfRegisters[consistency],
         _ => throw new UserException($"--consistency {consistency} requires --model {Register}; {model} supports only linearizable and sequential."),
     };
+
+    // An inconclusive history is bad input here, because raising a limit would not decide it.
+    private static Verdict CheckConvergence(History history, CheckLimits limits)
+    {
+        if (history.Operations.IsEmpty)
+            return Convergence.Check(history);
+        var verdict = ConsistencyModel.Named("convergence").Check(history, limits);
+        if (verdict is not Undecided { Reason: var reason } || reason.StartsWith("stopped ", StringComparison.Ordinal))
+            return verdict;
+        throw new UnsuitableHistoryException($"{reason}, so convergence cannot be checked. "
+            + "Have every client read every key at the end, twice if a write has an unknown outcome.");
+    }
 }

@@ -7,9 +7,36 @@ using Fundamentals.Histories;
 namespace Fundamentals.Cli.Checking;
 
 /// <summary>A page with a timeline for each file, which needs no other file and no network.</summary>
-internal static class ExplainPage
+/// <remarks>It keeps only each file's HTML, so that the histories don't add up in memory.</remarks>
+internal sealed class ExplainPage(Func<History, CheckLimits, Verdict> check)
 {
-    public static string Of(IReadOnlyList<CheckedFile> files, Func<History, CheckLimits, Verdict> check)
+    private const int MaxListedOperations = 1_000;
+
+    private readonly StringBuilder _sections = new();
+
+    public bool IsEmpty => _sections.Length == 0;
+
+    /// <summary>Adds a file's timeline, using what is left of its budget to shrink the evidence.</summary>
+    /// <returns>A note for the user if that reached a limit; otherwise null.</returns>
+    public string? Add(CheckedFile file, FileBudget budget)
+    {
+        var verdict = file.Verdict;
+        string? note = null;
+        try
+        {
+            if (verdict is Violated { Blocked: not null } searched)
+                verdict = budget.Shrink(check, file.History, searched);
+        }
+        catch (BudgetExceededException exceeded)
+        {
+            note = $"the evidence may not be the shortest, because --explain {exceeded.Message}.";
+        }
+
+        _sections.Append(Section(file, verdict, note));
+        return note;
+    }
+
+    public string ToHtml()
     {
         var page = new StringBuilder();
         page.Append($$"""
@@ -27,22 +54,32 @@ internal static class ExplainPage
             <h1>Checked histories</h1>
 
             """);
-        foreach (var file in files)
-            page.Append(Section(file, check));
-        return page.Append("</body>\n</html>\n").ToString().ReplaceLineEndings("\n");
+        return page.Append(_sections).Append("</body>\n</html>\n").ToString().ReplaceLineEndings("\n");
     }
 
-    private static string Section(CheckedFile file, Func<History, CheckLimits, Verdict> check)
+    private static string Section(CheckedFile file, Verdict verdict, string? note)
     {
-        var verdict = file.Verdict is Violated { Blocked: not null } searched ? SmallestEvidence.Of(file.History, searched, check) : file.Verdict;
-        var evidence = verdict is Violated violated
-            ? $"\n<p>The operations that contradict each other:</p>\n<ul>{string.Join("\n", violated.Evidence.Select(operation => $"<li>{Html.Escape(operation.ToString())}{(operation.Line > 0 ? $" (line {operation.Line})" : string.Empty)}</li>"))}</ul>"
-            : string.Empty;
+        var timeline = file.History.Operations.IsEmpty
+            ? "<p>No operations were read.</p>"
+            : OperationTimeline.Of(file.History, verdict).Html;
+        var evidence = verdict is Violated violated ? Evidence(violated) : string.Empty;
+        var footnote = note is null ? string.Empty : $"\n<p>Note: {Html.Escape(note)}</p>";
         return $"""
             <h2>{Html.Escape(file.File)}</h2>
             <p>{Html.Escape(file.ToString())}</p>
-            {(file.History.Operations.IsEmpty ? "<p>No operations were read.</p>" : OperationTimeline.Of(file.History, verdict).Html)}{evidence}
+            {timeline}{evidence}{footnote}
 
             """;
+    }
+
+    private static string Evidence(Violated violated)
+    {
+        var omitted = violated.Evidence.Length - MaxListedOperations;
+        var items = violated.Evidence.TakeLast(MaxListedOperations)
+            .Select(operation => operation.Line > 0 ? $"{operation} (line {operation.Line})" : operation.ToString());
+        if (omitted > 0)
+            items = items.Prepend($"{omitted} more, not listed");
+        var list = string.Join('\n', items.Select(item => $"<li>{Html.Escape(item)}</li>"));
+        return $"\n<p>The operations that contradict each other:</p>\n<ul>{list}</ul>";
     }
 }

@@ -4,8 +4,8 @@ using Fundamentals.Histories;
 namespace Fundamentals.Cli.Checking;
 
 /// <summary>
-/// Shares one file's time and memory limits between reading and checking. Reading is charged for the memory it keeps,
-/// because most of what a parser allocates is garbage by the next line. A check may allocate the remainder.
+/// Shares one file's time and memory limits between reading, checking and explaining. Reading is charged for the memory
+/// it keeps, because most of what a parser allocates is garbage by the next line. A check may allocate the remainder.
 /// </summary>
 /// <param name="limits">The limits, which must include a clock, a time and a memory limit.</param>
 internal sealed class FileBudget(CheckLimits limits)
@@ -27,6 +27,8 @@ internal sealed class FileBudget(CheckLimits limits)
     private long UsedBytes => Math.Min(GC.GetTotalAllocatedBytes() - _startBytes, GC.GetTotalMemory(false));
 
     private TimeSpan TimeLeft => TimeSpan.FromTicks(Math.Max(1, (_maxTime - Elapsed).Ticks));
+
+    private long BytesLeft => Math.Max(1, _maxBytes - _historyBytes);
 
     private string TimeReason => $"stopped after {_maxTime.TotalSeconds} s";
 
@@ -67,19 +69,39 @@ internal sealed class FileBudget(CheckLimits limits)
     /// <summary>Runs a check within what is left. If it stops, the reason quotes the user's limit.</summary>
     public Verdict Check(Func<History, CheckLimits, Verdict> check, History history, long? configurations = null)
     {
-        var bytesLeft = Math.Max(1, _maxBytes - _historyBytes);
         var before = GC.GetAllocatedBytesForCurrentThread();
         var verdict = check(
-            history, limits with { Time = TimeLeft, Memory = bytesLeft, Configurations = configurations });
+            history, limits with { Time = TimeLeft, Memory = BytesLeft, Configurations = configurations });
         if (verdict is not Undecided undecided)
             return verdict;
-        if (GC.GetAllocatedBytesForCurrentThread() - before > bytesLeft)
+        if (GC.GetAllocatedBytesForCurrentThread() - before > BytesLeft)
             return undecided with { Reason = $"stopped after allocating {Megabytes}" };
         return Elapsed > _maxTime ? undecided with { Reason = TimeReason } : undecided;
     }
 
+    /// <summary>Shrinks a violation's evidence within what is left. Each trial may allocate as much as a check.</summary>
+    /// <exception cref="BudgetExceededException">A limit was reached.</exception>
+    public Violated Shrink(Func<History, CheckLimits, Verdict> check, History history, Violated violated) =>
+        SmallestEvidence.Of(history, violated, (trial, trialLimits) =>
+        {
+            var before = GC.GetAllocatedBytesForCurrentThread();
+            var verdict = check(trial, trialLimits with
+            {
+                Clock = limits.Clock,
+                Time = TimeLeft,
+                Memory = BytesLeft,
+                CancellationToken = limits.CancellationToken,
+            });
+            limits.CancellationToken.ThrowIfCancellationRequested();
+            if (Elapsed > _maxTime)
+                throw new BudgetExceededException($"{TimeReason}; raise --time-limit");
+            if (GC.GetAllocatedBytesForCurrentThread() - before > BytesLeft)
+                throw new BudgetExceededException($"stopped after allocating {Megabytes}; raise --memory-limit");
+            return verdict;
+        });
+
     private BudgetExceededException ReadTimedOut() => new($"{TimeReason} while reading the file; raise --time-limit");
 }
 
-/// <summary>A file could not be read within its limits. The message says which limit to raise.</summary>
+/// <summary>A file could not be read or explained within its limits. The message says which limit to raise.</summary>
 internal sealed class BudgetExceededException(string message) : Exception(message);

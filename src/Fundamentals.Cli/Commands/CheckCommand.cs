@@ -44,8 +44,8 @@ internal static class CheckCommand
             Description = "Write an HTML timeline that shows a valid order or the violation. Overwrites only pages that this program wrote.",
             HelpName = "HTML",
         };
-        var seconds = Validation.Number("--time-limit", "SECONDS", $"Time limit for reading and checking each file. Default: {DefaultSeconds}.", MostOfALimit);
-        var megabytes = Validation.Number("--memory-limit", "MB", $"Memory limit for reading and checking each file. Default: {DefaultMegabytes}.", MostOfALimit);
+        var seconds = Validation.Number("--time-limit", "SECONDS", $"Time limit for reading, checking and explaining each file. Default: {DefaultSeconds}.", MostOfALimit);
+        var megabytes = Validation.Number("--memory-limit", "MB", $"Memory limit for reading, checking and explaining each file. Default: {DefaultMegabytes}.", MostOfALimit);
         var command = new DescribedCommand("check", "Checks recorded histories against a model.")
         {
             Details = $"""

@@ -109,9 +109,7 @@ public sealed record ConsistencyModel
             "convergence",
             "Once writes stop, all clients eventually read the same value.",
             "replicas that diverge permanently",
-            (history, _) => Convergence.Of(history).IsEmpty
-                ? new Undecided("convergence", "no read follows the last write, or a write with an unknown outcome could explain the differing reads")
-                : Convergence.Check(history)),
+            (history, limits) => Convergence.CheckWithin(new SearchLimit(limits), history)),
     ];
 
     /// <summary>What breaks causal consistency breaks sequential consistency, too, and is found without a search.</summary>

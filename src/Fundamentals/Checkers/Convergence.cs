@@ -13,7 +13,9 @@ namespace Fundamentals.Checkers;
 public sealed record KeyConvergence(string Key, TimeSpan LastWrite, ImmutableArray<Operation> LastReads, Operation? Dissent)
 {
     /// <summary>Gets the last reads whose value is not that of the very last one: the processes that are behind, or ahead.</summary>
-    public ImmutableArray<Operation> Pending => [.. LastReads.Where(read => !Equals(read.Output, LastReads.MaxBy(other => other.Return)!.Output))];
+    public ImmutableArray<Operation> Pending => LastReads.MaxBy(read => read.Return) is { } last
+        ? [.. LastReads.Where(read => !Equals(read.Output, last.Output))]
+        : [];
 
     /// <summary>Gets a value indicating whether the last reads of all processes agree.</summary>
     public bool HasConverged => Pending.IsEmpty;
@@ -47,10 +49,7 @@ public static class Convergence
     public static ImmutableArray<KeyConvergence> Of(History history)
     {
         ArgumentNullException.ThrowIfNull(history);
-        return [.. history.Operations.GroupBy(operation => operation.Key ?? string.Empty, StringComparer.Ordinal)
-            .OrderBy(key => key.Key, StringComparer.Ordinal)
-            .Select(key => Of(key.Key, [.. key]))
-            .OfType<KeyConvergence>()];
+        return Of(history, new SearchLimit(new CheckLimits()));
     }
 
     /// <summary>Checks that all processes agree on every key, and have for good.</summary>
@@ -69,6 +68,22 @@ public static class Convergence
         var keys = Of(history);
         if (keys.IsEmpty && !history.Operations.IsEmpty)
             throw new UnsuitableHistoryException("no key is read after the last write to it, or a write with an unknown outcome could explain the differing reads, so convergence cannot be checked. Have every client read every key at the end, twice if a write has an unknown outcome.");
+        return Judge(keys, name, limit);
+    }
+
+    /// <summary>Checks within limits. A history that says nothing about convergence is undecided.</summary>
+    internal static Verdict CheckWithin(SearchLimit limit, History history)
+    {
+        const string name = "convergence";
+        const string inconclusive =
+            "no read follows the last write, or a write with an unknown outcome could explain the differing reads";
+        return limit.Judge(name, () => Of(history, limit) is { IsEmpty: false } keys
+            ? Judge(keys, name, TimeSpan.MaxValue)
+            : new Undecided(name, inconclusive));
+    }
+
+    private static Verdict Judge(ImmutableArray<KeyConvergence> keys, string name, TimeSpan limit)
+    {
         foreach (var key in keys)
         {
             var last = key.LastReads.MaxBy(read => read.Return)!;
@@ -82,17 +97,35 @@ public static class Convergence
         return new Satisfied(name, []);
     }
 
-    private static KeyConvergence? Of(string key, ImmutableArray<Operation> operations)
+    private static ImmutableArray<KeyConvergence> Of(History history, SearchLimit limit) =>
+        [.. Counted(history.Operations, limit)
+            .GroupBy(operation => operation.Key ?? string.Empty, StringComparer.Ordinal)
+            .OrderBy(key => key.Key, StringComparer.Ordinal)
+            .Select(key => Of(key.Key, key, limit))
+            .OfType<KeyConvergence>()];
+
+    // Passes that allocate go through here, so that a single long key also stops at a limit.
+    private static IEnumerable<Operation> Counted(IEnumerable<Operation> operations, SearchLimit limit)
     {
-        var writes = operations.Where(operation => operation.Action != "read" && operation.Outcome != Outcome.Failed).ToList();
+        foreach (var operation in operations)
+        {
+            limit.Work();
+            yield return operation;
+        }
+    }
+
+    private static KeyConvergence? Of(string key, IEnumerable<Operation> operations, SearchLimit limit)
+    {
+        var writes = Counted(operations, limit).Where(operation => operation.Action != "read" && operation.Outcome != Outcome.Failed).ToList();
         var lastWrite = writes.Select(write => (Event: write.Ended == Operation.Never ? write.Invoke : write.Ended, At: write.ReturnedAt ?? write.InvokedAt))
             .DefaultIfEmpty((Event: -1, At: TimeSpan.Zero)).Max();
-        var reads = operations.Where(operation => operation is { Action: "read", Outcome: Outcome.Ok } && operation.Invoke > lastWrite.Event).ToList();
+        var reads = Counted(operations, limit).Where(operation => operation is { Action: "read", Outcome: Outcome.Ok } && operation.Invoke > lastWrite.Event).ToList();
         if (reads.Count == 0)
             return null;
         var final = reads.MaxBy(read => read.Return)!.Output;
-        var explicable = reads.Where(ExplicableBy(writes, reads, final)).ToHashSet();
-        var lastReads = reads.GroupBy(read => read.Process, StringComparer.Ordinal).OrderBy(group => group.Key, StringComparer.Ordinal).Select(group => group.MaxBy(read => read.Return)!).ToList();
+        var explicable = Counted(reads, limit).Where(ExplicableBy(writes, reads, final)).ToHashSet();
+        var lastReads = Counted(reads, limit).GroupBy(read => read.Process, StringComparer.Ordinal)
+            .OrderBy(group => group.Key, StringComparer.Ordinal).Select(group => group.MaxBy(read => read.Return)!).ToList();
         var tellingReads = lastReads.Where(read => !explicable.Contains(read)).ToImmutableArray();
         if (tellingReads.Length < lastReads.Count && tellingReads.All(read => Equals(read.Output, final)))
             return null;

@@ -52,12 +52,58 @@ public sealed class FileBudgetTests
         }
     }
 
+    [Theory]
+    [InlineData(6, 0, "stopped after 5 s; raise --time-limit")]
+    [InlineData(0, 2_000_000, "stopped after allocating 1 MB; raise --memory-limit")]
+    public void Explain_TrialExceedsALimit_StopsAndKeepsTheVerdict(int seconds, int bytes, string reason)
+    {
+        var clock = new SecondsClock();
+        var budget = new FileBudget(CheckCommand.LimitsOf(5, 1) with { Clock = clock });
+        var check = Consistencies.Named(Consistencies.Default, "register");
+        var history = Parse("write 1 > 1; write 2 > 2; read > 1");
+        List<CheckLimits> trials = [];
+        var page = new ExplainPage((trial, limits) =>
+        {
+            trials.Add(limits);
+            clock.Seconds += seconds;
+            GC.KeepAlive(new byte[bytes]);
+            return check(trial, limits);
+        });
+
+        var note = page.Add(new CheckedFile("h", history, check(history, new()), TimeSpan.Zero), budget);
+
+        Assert.Equal($"the evidence may not be the shortest, because --explain {reason}.", note);
+        Assert.Equal((TimeSpan.FromSeconds(5), 1024 * 1024), (Assert.Single(trials).Time, trials[0].Memory));
+        Assert.Contains("The operations that contradict each other", page.ToHtml(), StringComparison.Ordinal);
+        Assert.Contains(reason, page.ToHtml(), StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public void Check_ConvergenceReachesALimit_IsUndecided()
+    {
+        var check = Consistencies.Named("convergence", "register");
+        var history = Parse("write 1 > 1" + string.Concat(Enumerable.Repeat("; read > 1", 2_000)));
+        var ticking = new CheckLimits { Clock = new SecondsClock { Step = 1 }, Time = TimeSpan.FromSeconds(5) };
+
+        Assert.IsType<Satisfied>(check(history, new()));
+        Assert.Equal(new Undecided("convergence", "stopped after 5 s"), check(history, ticking));
+        Assert.Equal(
+            new Undecided("convergence", "stopped after allocating 0.01 MB"),
+            check(history, new() { Memory = 10_000 }));
+        Assert.Throws<UnsuitableHistoryException>(() => check(Parse("write 1 > 1"), new()));
+    }
+
+    private static History Parse(string script) =>
+        HistoryText.Parse(CheckedText.Expand(script.Replace("read >", "read nil >", StringComparison.Ordinal)), "h");
+
     private sealed class SecondsClock : TimeProvider
     {
         public long Seconds { get; set; }
 
+        public long Step { get; init; }
+
         public override long TimestampFrequency => 1;
 
-        public override long GetTimestamp() => Seconds;
+        public override long GetTimestamp() => Seconds += Step;
     }
 }
