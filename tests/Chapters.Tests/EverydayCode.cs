@@ -42,6 +42,41 @@ internal static class EverydayCode
         Func<int, int> roll = unseeded.Next, seededRoll = seeded.Next;
         Func<TimeSpan, CancellationToken, Task> delay = Task.Delay;
         Action<int> sleep = Thread.Sleep;
+        delegate void Filler(Span<byte> bytes);
+        Filler fill = unseeded.NextBytes;
+        Action<int[]> shuffle = unseeded.Shuffle;
+        Action onTick = null, onStop = null;
+        onTick += watch.Restart;
+        onStop += watch.Stop;
+        onStop -= watch.Stop;
+        class Dice : Random
+        {
+            public Dice() { }
+            public Dice(int seed) : base(seed) { }
+            public int Roll() => Next(6);
+        }
+        class LoadedDice : Random
+        {
+            public override int Next() => base.Next() | 1;
+        }
+        class StreamAdapter(RandomStream stream) : Random
+        {
+            protected override double Sample() => stream.NextDouble();
+        }
+        Random dice = new Dice(), timeSeeded = new Random(DateTime.Now.Millisecond + 2);
+        var drawnSeed = Random.Shared.Next(1_000_000, int.MaxValue);
+        var drawnSeeded = new Random(drawnSeed);
+        record Sku(string Name);
+        class Customer(string name)
+        {
+            readonly int hash = HashCode.Combine(name);
+            int HashOfName() => name.GetHashCode();
+            public override int GetHashCode() => hash ^ HashOfName() ^ name.GetHashCode();
+        }
+        class Account(int id)
+        {
+            public override int GetHashCode() => id.GetHashCode();
+        }
         """;
 
     /// <summary>The recommended replacements, harmless look-alikes, and timing from outside.</summary>
@@ -64,12 +99,26 @@ internal static class EverydayCode
                 .Build().ExecuteAsync(async _ => 1);
             _ = ann.Call("ann", "no response");
             seededRoll(6);
+            onStop?.Invoke();
+            new Dice(1).Roll();
+            new StreamAdapter(ann.Random).Next(6);
+            new Random(seeded.Next()).Next();
+            new HashSet<object> { new Customer("Ann"), new Sku("tea") }.Contains(("tea", 1));
+            _ = (new Account(7).GetHashCode() % 3, 1.5m.GetHashCode() % 3, "a".GetHashCode() == "b".GetHashCode());
+            new SemaphoreSlim(0).Wait(0);
+            Monitor.TryEnter(new object(), hour);
+            SpinWait.SpinUntil(() => true, hour);
+            new System.Diagnostics.Activity("buy").SetStartTime(sim.GetUtcNow().UtcDateTime).Start().Stop();
+            typeof(Simulation).GetMethod("GetUtcNow").Invoke(sim, null);
             default(Stopwatch)?.Stop();
             new Till { Clock = sim }?.Clock.GetUtcNow();
             await new SemaphoreSlim(1).WaitAsync(hour);
             await new SemaphoreSlim(0).WaitAsync(0);
             try { await ann.Http().GetAsync("no-host"); } catch (InvalidOperationException) { }
         });
+        var fuzzed = new Simulation((ulong)drawnSeed);
+        fuzzed.At(1.Seconds, () => drawnSeeded.Next());
+        fuzzed.RunFor(2.Seconds);
         new Simulation(1).RunWhile(() => watch.Elapsed > hour);
         _ = (watch.Elapsed, Stamp(), unseeded.Next(), breaker.Execute(() => 1));
         """;
@@ -104,6 +153,23 @@ internal static class EverydayCode
         ("PeriodicTimer", "_ = new PeriodicTimer(hour).WaitForNextTickAsync();"),
         ("Random.Shared", "Random.Shared.Next();"),
         ("new Random()", "unseeded.NextDouble();"),
+        ("new Random()", "fill(new byte[1]);"),
+        ("new Random()", "shuffle([1, 2]);"),
+        ("Stopwatch", "onTick();"),
+        ("new Random()", "dice.Next();"),
+        ("new Random()", "new Dice().Roll();"),
+        ("new Random()", "new LoadedDice().Next();"),
+        ("a Random seeded from the wall clock or another random source", "timeSeeded.Next();"),
+        ("a Random seeded from the wall clock or another random source", "drawnSeeded.Next();"),
+        ("String.GetHashCode", "_ = \"tea\".GetHashCode() % 3;"),
+        ("String.GetHashCode", "_ = EqualityComparer<string>.Default.GetHashCode(\"tea\") % 3;"),
+        ("Sku.GetHashCode", "_ = new Sku(\"tea\").GetHashCode() % 3;"),
+        ("Customer.GetHashCode", "_ = new Customer(\"Ann\").GetHashCode() % 3;"),
+        ("HashCode.Combine", "_ = HashCode.Combine(1, 2) % 3;"),
+        ("the timeout of SpinWait.SpinUntil", "SpinWait.SpinUntil(() => false, 1);"),
+        ("Activity.Start", "new System.Diagnostics.Activity(\"buy\").Start().Stop();"),
+        ("DateTime.UtcNow", "typeof(DateTime).GetProperty(\"UtcNow\").GetValue(null);"),
+        ("Guid.NewGuid", "typeof(Guid).GetMethod(\"NewGuid\").Invoke(null, null);"),
         ("Enumerable.Shuffle", "new[] { 1, 2 }.Shuffle().First();"),
         ("RandomNumberGenerator", "System.Security.Cryptography.RandomNumberGenerator.Fill(new byte[1].AsSpan());"),
         ("this Polly pipeline", "await breaker.ExecuteAsync(async _ => 1);"),
@@ -125,12 +191,17 @@ internal static class EverydayCode
     ];
 
     /// <summary>Gets one cell that runs each of <see cref="Hazards"/> in its own simulation.</summary>
-    public static string AllHazards => string.Join('\n', Hazards.Select(hazard => Simulate(hazard.Script)));
+    public static string AllHazards => CellOf(Hazards);
 
     public static string Simulate(string script) => $"Simulate(async (sim, ann) => {{ {script} }});";
 
-    public static void AssertWarnsOfAllHazards(string output) => Assert.Equal(
-        Hazards.Select(hazard => hazard.Api),
+    public static void AssertWarnsOfAllHazards(string output) => AssertWarnsOf(Hazards, output);
+
+    public static string CellOf(IEnumerable<(string Api, string Script)> hazards) =>
+        string.Join('\n', hazards.Select(hazard => Simulate(hazard.Script)));
+
+    public static void AssertWarnsOf(IEnumerable<(string Api, string Script)> hazards, string output) => Assert.Equal(
+        hazards.Select(hazard => hazard.Api),
         output.Split("Warning: ").Skip(1)
             .Select(text => text.Split([": ", " runs on the wall clock", " ignores"], StringSplitOptions.None)[1]));
 }

@@ -98,6 +98,8 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             }
             IMemoryCache cache = new MemoryCache(new MemoryCacheOptions());
             var window = new FixedWindowRateLimiterOptions { PermitLimit = 1, Window = hour };
+            var chained = RateLimiter.CreateChained(
+                new ConcurrencyLimiter(new() { PermitLimit = 1 }), new FixedWindowRateLimiter(window));
             var perUser = PartitionedRateLimiter.Create<int, int>(
                 user => RateLimitPartition.GetFixedWindowLimiter(user, _ => window));
             Simulate(async (sim, ann) =>
@@ -114,10 +116,66 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
         [
             ("MemoryCache expiration", "cache.Set(\"tea\", 1, hour); cache.TryGetValue(\"tea\", out int price);"),
             ("FixedWindowRateLimiter", "await new FixedWindowRateLimiter(window).AcquireAsync();"),
-            ("FixedWindowRateLimiter", "perUser.AttemptAcquire(1); perUser.AttemptAcquire(1);"),
+            ("FixedWindowRateLimiter", "perUser.AttemptAcquire(1);"),
+            ("FixedWindowRateLimiter", "chained.AttemptAcquire();"),
+            ("MemoryCache expiration", "for (var i = 0; i < 999; i++) cache.Set(i, i);"
+                + "cache.Set(777, 1, hour); cache.Get(777);"),
         ];
-        foreach (var (api, script) in hazards)
-            Assert.StartsWith($"Warning: Cell 2, line 1: {api} runs on", await RunAsync(EverydayCode.Simulate(script)));
+        await AssertWarnsOfAsync(hazards);
+    }
+
+    [Fact]
+    public async Task Run_ApisThatTheBrowserLacks_WarnOnlyIfTheyAreNondeterministic()
+    {
+        Assert.Equal("", await RunAsync("""
+            using System.Linq.Expressions;
+            using System.Security.Cryptography;
+            Expression<Func<DateTime>> nowTree = () => DateTime.Now;
+            Expression<Func<Random, int>> rollTree = random => random.Next();
+            var (now, rollWith) = (nowTree.Compile(), rollTree.Compile());
+            var held = new SpinLock(false);
+            Simulate(async (sim, ann) =>
+            {
+                rollWith(seeded);
+                ((dynamic)seeded).Next();
+                Task.CompletedTask.Wait(hour);
+                var taken = false;
+                held.TryEnter(1, ref taken);
+                var aes = Aes.Create();
+                aes.IV = new byte[16];
+                _ = aes.IV;
+            });
+            """));
+
+        await AssertWarnsOfAsync(
+            ("the timeout of Task.Wait", "ann.Delay(1.Seconds).Wait(1);"),
+            ("the timeout of Task.WaitAny", "Task.WaitAny([ann.Delay(1.Seconds)], 1.Milliseconds);"),
+            ("the timeout of SemaphoreSlim.Wait", "Func<int, bool> wait = new SemaphoreSlim(0).Wait; wait(1);"),
+            ("the timeout of WaitHandle.WaitOne", "new ManualResetEvent(false).WaitOne(1);"),
+            ("the timeout of SpinLock.TryEnter", "var taken = false; held.TryEnter(1, ref taken);"),
+            ("the timeout of BlockingCollection.TryTake",
+                "new System.Collections.Concurrent.BlockingCollection<int>().TryTake(out _, 1);"),
+            ("Process.TotalProcessorTime", "_ = System.Diagnostics.Process.GetCurrentProcess().TotalProcessorTime;"),
+            ("ECDsa.Create", "ECDsa.Create(ECCurve.NamedCurves.nistP256);"),
+            ("SymmetricAlgorithm.GenerateKey", "Aes.Create().GenerateKey();"),
+            ("SymmetricAlgorithm.IV", "_ = Aes.Create().IV;"),
+            ("DateTime.Now", "now();"),
+            ("new Random()", "rollWith(unseeded);"),
+            ("DateTime.Now", "new[] { 1 }.AsQueryable().Count(n => n < DateTime.Now.Day);"),
+            ("Guid.NewGuid", "(from n in new[] { 1 }.AsQueryable() orderby Guid.NewGuid() select n).Sum();"),
+            ("new Random()", "((dynamic)unseeded).Next();"),
+            ("Stopwatch", "dynamic timer = watch; _ = timer.Elapsed;"),
+            ("Thread.Sleep", "dynamic ms = 0; Thread.Sleep(ms);"),
+            ("Task.Delay", "dynamic duration = hour; Task pending = Task.Delay(duration);"));
+    }
+
+    [Fact]
+    public async Task Run_CallsIntoACompiledLibrary_WarnUnlessItWasGivenAReplacement()
+    {
+        using var folder = new TemporaryFolder();
+        Assert.Equal("", await RunAsync($"#r \"{CompiledLibrary.Write(folder.Path)}\"\n{CompiledLibrary.Safe}"));
+
+        await AssertWarnsOfAsync(CompiledLibrary.Hazards);
     }
 
     // A cell whose probes do not compile runs without any, so one warning shows that all of these do.
@@ -141,9 +199,19 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
                 System.Diagnostics.Debug.Assert(watch.Elapsed < hour);
                 Thread.Sleep(seeded.Next());
                 token.Register(watch.Stop);
+                if (source is null) Thread.Sleep(1); else Thread.Sleep(2);
+                void Pause() => Thread.Sleep(1);
+                Action pause = () => Thread.Sleep(1);
+                _ = (source?.GetHashCode(), ((int?)1)?.GetHashCode(), string.GetHashCode("a"), DayOfWeek.Monday.GetHashCode());
+                _ = new[] { "a" }.Select(StringComparer.Ordinal.GetHashCode);
+                long ticks = DateTime.Now.Ticks, sum = seeded.Next() + ticks;
+                new SemaphoreSlim(0).Wait(timeout: default);
                 Random chosen = source is null ? new() : new(1);
             }
             """));
+
+    private async Task AssertWarnsOfAsync(params (string Api, string Script)[] hazards) =>
+        EverydayCode.AssertWarnsOf(hazards, await RunAsync(EverydayCode.CellOf(hazards)));
 
     private async Task<string> RunAsync(string code)
     {

@@ -1,55 +1,108 @@
+using System.Diagnostics;
 using System.Reflection;
 using Fundamentals.Simulator;
+using Polly;
 
 namespace Fundamentals.Integrations;
 
 /// <summary>Decides whether a use of one of <see cref="SimulationProbes.Members"/> is safe in a simulation.</summary>
 internal static class Hazards
 {
-    private const string Seeded = "client.Random, node.Random or sim.Random(\"name\")";
-    private const string Delay = "await client.Delay(duration) or node.SetTimer";
+    public const string SeededStreams = "client.Random, node.Random or sim.Random(\"name\")";
+    public const string Delay = "await client.Delay(duration) or node.SetTimer";
 
-    private static readonly FieldInfo? Generator =
-        typeof(Random).GetField("_impl", BindingFlags.Instance | BindingFlags.NonPublic);
+    public static readonly Hazard SystemClock =
+        Hazard.WallClock("TimeProvider.System", "the simulation itself, which is a TimeProvider");
 
     /// <summary>Finds what is wrong with a use; null if it is seeded or runs on virtual time.</summary>
     public static Hazard? Of(string member, object value) => TypeOf(member) switch
     {
-        "DateTime" or "DateTimeOffset" => Hazard.WallClock(member, "sim.GetUtcNow() or node.Now"),
-        "Environment" => Hazard.WallClock(member, "client.Now or node.Now"),
-        "Stopwatch" => Hazard.WallClock("Stopwatch", "the difference between two readings of client.Now or node.Now"),
-        "TimeProvider" when value == TimeProvider.System =>
-            Hazard.WallClock("TimeProvider.System", "the simulation itself, which is a TimeProvider"),
-        "Thread" => Hazard.WallClock(member, Delay),
-        "Task" when RealTimers.Drive(value) =>
-            Hazard.WallClock(member, member == "Task.Delay" ? Delay : "task.WaitAsync(timeout, sim)"),
-        "CancellationTokenSource" or "CancellationToken" when RealTimers.Drive(value) => Hazard.TokenTimeout,
-        "Timer" => Hazard.WallClock("Timer", "sim.CreateTimer or node.SetTimer"),
-        "PeriodicTimer" when RealTimers.Drive(value) => Hazard.WallClock("PeriodicTimer", "client.Delay in a loop"),
-        "Random" when IsUnseeded(value) =>
-            Hazard.Unseeded(value == Random.Shared ? "Random.Shared" : "new Random()", Seeded),
-        "Guid" or "Path" => Hazard.Unseeded(member, "a counter, or an ID drawn from client.Random or node.Random"),
-        "Enumerable" => Hazard.Unseeded(member, "OrderBy(_ => client.Random.NextDouble())"),
-        "RandomNumberGenerator" => Hazard.Unseeded("RandomNumberGenerator", Seeded),
+        "Random" when value is Random => Seeds.HazardOf(value),
+        "TimeProvider" when value is TimeProvider => OfObject(value),
+        "Object" => HashHazards.Of(value.GetType()),
+        "EqualityComparer" or "IEqualityComparer" => HashHazards.BeginComparer(value),
+        "Task" when member is "Task.Delay" or "Task.WaitAsync" => RealTimers.Drive(value) ? OfTimer(member) : null,
+        "CancellationTokenSource" or "CancellationToken" => RealTimers.Drive(value) ? Hazard.TokenTimeout : null,
+        "PeriodicTimer" => RealTimers.Drive(value) ? OfTimer(member) : null,
+        "Activity" or "ActivitySource" => LibraryHazards.OfSpan(member, value),
         "ResiliencePipeline" => PipelineHazards.Of(value),
-        "SemaphoreSlim" => LibraryHazards.OfSemaphoreWait(value),
         "HttpClient" or "HttpClientJsonExtensions" => LibraryHazards.OfHttpClient(value),
         "RateLimiter" or "PartitionedRateLimiter" => LibraryHazards.OfRateLimiter(value),
-        "MemoryCache" or "IMemoryCache" or "CacheExtensions" => LibraryHazards.OfCache(value),
+        "MemoryCache" or "IMemoryCache" or "CacheExtensions" => CacheHazards.BeginLookup(value),
+        "SymmetricAlgorithm" when member is "SymmetricAlgorithm.IV" =>
+            PrivateFields.Get(value, "IVValue") is null ? Always(member) : null,
+        "MethodBase" => MemberHazards.Of((MethodBase)value),
+        "PropertyInfo" => ((PropertyInfo)value).GetMethod is { } getter ? MemberHazards.Of(getter) : null,
+        "dynamic" when member is "dynamic.GetHashCode" => HashHazards.Of(value.GetType()),
+        "dynamic" or "argument" => OfObject(value),
+        _ => Always(member) ?? WaitHazards.Of(member, value),
+    };
+
+    /// <summary>Finds the hazard of a member that is unsafe whatever its receiver and arguments are.</summary>
+    public static Hazard? Always(string member) => TypeOf(member) switch
+    {
+        "DateTime" or "DateTimeOffset" => Hazard.WallClock(member, "sim.GetUtcNow() or node.Now"),
+        "Environment" or "GC" or "Process" or "ProcessThread" when member is not "Process.WaitForExit" =>
+            Hazard.WallClock(member, "client.Now or node.Now"),
+        "Stopwatch" => Hazard.WallClock("Stopwatch", "the difference between two readings of client.Now or node.Now"),
+        "TimeProvider" when member is "TimeProvider.System" => SystemClock,
+        "Thread" when member is "Thread.Sleep" => Hazard.WallClock(member, Delay),
+        "Timer" => Hazard.WallClock("Timer", "sim.CreateTimer or node.SetTimer"),
+        "ThreadPool" => Hazard.WallClock(member, "sim.CreateTimer or node.SetTimer"),
+        "RateLimitPartition" => LibraryHazards.RateLimiter(member["RateLimitPartition.Get".Length..^"Limiter".Length]),
+        "FixedWindowRateLimiter" or "SlidingWindowRateLimiter" or "TokenBucketRateLimiter" =>
+            LibraryHazards.RateLimiter(member["new ".Length..^"RateLimiter".Length]),
+        "Random" when member is "Random.Shared" => Seeds.HazardOf(Random.Shared),
+        "Guid" or "Path" or "Directory" or "ActivityTraceId" or "ActivitySpanId" =>
+            Hazard.Unseeded(member, "a counter, or an ID drawn from client.Random or node.Random"),
+        "Enumerable" or "Queryable" or "AsyncEnumerable" =>
+            Hazard.Unseeded(member, "OrderBy(_ => client.Random.NextDouble())"),
+        "RandomNumberGenerator" => Hazard.Unseeded("RandomNumberGenerator", SeededStreams),
+        "SymmetricAlgorithm" or "RSA" or "DSA" or "ECDsa" or "ECDiffieHellman" or "ECAlgorithm" or "MLKem" or "MLDsa" =>
+            Hazard.Unseeded(member, "fixed keys and IVs, and HMACSHA256 for signatures"),
+        "String" or "StringComparer" or "RuntimeHelpers" or "HashCode" => HashHazards.Named(member),
         _ => null,
+    };
+
+    /// <summary>Finds the hazard of an object that is used in an unknown way.</summary>
+    public static Hazard? OfObject(object? value) => value switch
+    {
+        null => null,
+        TimeProvider => value == TimeProvider.System ? SystemClock : null,
+        Random => Seeds.HazardOf(value),
+        Stopwatch => Always("Stopwatch.Elapsed"),
+        CancellationToken or CancellationTokenSource => RealTimers.Drive(value) ? Hazard.TokenTimeout : null,
+        HttpClient => LibraryHazards.OfHttpClient(value),
+        _ when value.GetType().Name.StartsWith(nameof(ResiliencePipeline), StringComparison.Ordinal) =>
+            PipelineHazards.Of(value),
+        _ when value.GetType().Namespace == LibraryHazards.RateLimiting => LibraryHazards.OfRateLimiter(value),
+        _ => null,
+    };
+
+    /// <summary>Checks a key, or notes a timeout for the probe on the wait's result.</summary>
+    public static Hazard? OfArgument(string member, object? value) => TypeOf(member) switch
+    {
+        "MemoryCache" or "IMemoryCache" or "CacheExtensions" => CacheHazards.OfKey(value),
+        "EqualityComparer" or "IEqualityComparer" => HashHazards.OfCompared(value),
+        _ => WaitHazards.Begin(value),
+    };
+
+    /// <summary>Gets the hazard of a member that is known to have started a real timer.</summary>
+    public static Hazard OfTimer(string member) => member switch
+    {
+        "Task.Delay" => Hazard.WallClock(member, Delay),
+        "Task.WaitAsync" => Hazard.WallClock(member, "task.WaitAsync(timeout, sim)"),
+        _ when TypeOf(member) is "PeriodicTimer" => Hazard.WallClock("PeriodicTimer", "client.Delay in a loop"),
+        _ => Hazard.TokenTimeout,
     };
 
     /// <summary>Tells whether a use starts a wall-clock timeout. CancelAfter is probed before it has a timer.</summary>
     public static bool SetsRealTimeout(string member, CancellationTokenSource source) => member switch
     {
         "new CancellationTokenSource" => RealTimers.Drive(source),
-        "CancellationTokenSource.CancelAfter" => !RealTimers.HasVirtualTimer(source),
+        "CancellationTokenSource.CancelAfter" or "dynamic.CancelAfter" => !RealTimers.HasVirtualTimer(source),
         _ => false,
     };
-
-    // .NET uses xoshiro only when there is no seed: seeded instances must keep their historical sequence.
-    public static bool IsUnseeded(object? value) =>
-        value is Random && (value == Random.Shared || Generator?.GetValue(value)?.GetType().Name == "XoshiroImpl");
 
     private static ReadOnlySpan<char> TypeOf(string member) =>
         member.IndexOf('.') is >= 0 and var dot ? member.AsSpan(0, dot) : member.AsSpan("new ".Length);

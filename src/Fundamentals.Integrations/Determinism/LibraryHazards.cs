@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Diagnostics;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
@@ -7,18 +8,17 @@ namespace Fundamentals.Integrations;
 /// <remarks>Uses reflection, because the state is private and the browser does not ship all these libraries.</remarks>
 internal static class LibraryHazards
 {
-    // Bounds the cost of each lookup in a large cache or partitioned limiter.
+    public const string RateLimiting = "System.Threading.RateLimiting";
+
+    // Bounds the cost of each acquisition. The probes on a partitioner's own code cover the other partitions.
     private const int SampleSize = 32;
 
-    // A wait without a timeout or token returns the semaphore's own queue node.
-    public static Hazard? OfSemaphoreWait(object wait) =>
-        wait is Task { IsCompleted: false } && wait.GetType().DeclaringType != typeof(SemaphoreSlim)
-            ? Hazard.WallClock("SemaphoreSlim.WaitAsync", "a Queue of TaskCompletionSource and WaitAsync(timeout, sim)")
-            : null;
+    public static Hazard RateLimiter(string algorithm) =>
+        Hazard.WallClock($"{algorithm}RateLimiter", "a token bucket that refills from client.Now or node.Now");
 
     public static Hazard? OfHttpClient(object client)
     {
-        var handler = Field(client, "_handler");
+        var handler = PrivateFields.Get(client, "_handler");
         while (handler is DelegatingHandler outer)
             handler = outer.InnerHandler;
         return handler?.GetType().Assembly == typeof(HttpClient).Assembly
@@ -26,39 +26,36 @@ internal static class LibraryHazards
             : null;
     }
 
-    // Even without AutoReplenishment, these limiters measure real time when they replenish.
-    public static Hazard? OfRateLimiter(object limiter) => Sample(Field(limiter, "_limiters"))
-        .Select(lazy => Field(lazy, "_value"))
-        .Select(partition => partition?.GetType().GetProperty("Limiter")?.GetValue(partition) ?? partition)
-        .Prepend(limiter)
-        .Select(part => part?.GetType())
-        .Where(type => type is { Namespace: "System.Threading.RateLimiting", BaseType.Name: "ReplenishingRateLimiter" })
-        .Select(type => Hazard.WallClock(type!.Name, "a token bucket that refills from client.Now or node.Now"))
-        .FirstOrDefault();
-
-    public static Hazard? OfCache(object cache)
-    {
-        var options = Field(cache, "_options");
-        var clock = options?.GetType().GetProperty("Clock")?.GetValue(options);
-        if (clock?.GetType().FullName is not (null or "Microsoft.Extensions.Internal.SystemClock"))
-            return null;
-        var state = Field(cache, "_coherentState");
-        return Sample(Field(state, "_stringEntries")).Concat(Sample(Field(state, "_nonStringEntries"))).Any(Expires)
-            ? Hazard.WallClock("MemoryCache expiration", "a MemoryCacheOptions.Clock that returns sim.GetUtcNow()")
+    // A span that was given no start time has just taken it from the wall clock.
+    public static Hazard? OfSpan(string member, object span) =>
+        span is Activity { StartTimeUtc: var start }
+        && start != Simulation.Current?.GetUtcNow().UtcDateTime
+        && (DateTime.UtcNow - start).Duration() < TimeSpan.FromMinutes(1)
+            ? Hazard.WallClock(member, "SpanRecorder.Start, or start and end times from sim.GetUtcNow()")
             : null;
-    }
 
-    private static bool Expires(object? entry) => entry?.GetType().GetInterface("ICacheEntry") is { } type
-        && (type.GetProperty("AbsoluteExpiration")?.GetValue(entry)
-            ?? type.GetProperty("SlidingExpiration")?.GetValue(entry)) is not null;
-
-    private static IEnumerable<object?> Sample(object? dictionary)
+    // Even without AutoReplenishment, these limiters measure real time when they replenish.
+    public static Hazard? OfRateLimiter(object? limiter) => limiter?.GetType() switch
     {
-        var entries = (dictionary as IDictionary)?.GetEnumerator();
-        for (var count = 0; count < SampleSize && entries?.MoveNext() == true; count++)
+        { Namespace: RateLimiting, BaseType.Name: "ReplenishingRateLimiter", Name: var name } =>
+            RateLimiter(name[..^"RateLimiter".Length]),
+        { Namespace: RateLimiting } => PartsOf(limiter).Select(OfRateLimiter).FirstOrDefault(found => found != null),
+        _ => null,
+    };
+
+    private static IEnumerable<object?> PartsOf(object limiter) => PrivateFields.Get(limiter, "_limiters") switch
+    {
+        object[] chain => chain,
+        IDictionary partitions => Sample(partitions)
+            .Select(lazy => PrivateFields.Get(lazy, "_value"))
+            .Select(partition => partition?.GetType().GetProperty("Limiter")?.GetValue(partition) ?? partition),
+        _ => [PrivateFields.Get(limiter, "_innerRateLimiter")],
+    };
+
+    private static IEnumerable<object?> Sample(IDictionary dictionary)
+    {
+        var entries = dictionary.GetEnumerator();
+        for (var count = 0; count < SampleSize && entries.MoveNext(); count++)
             yield return entries.Value;
     }
-
-    private static object? Field(object? owner, string name) =>
-        AwaitedTask.FieldsOf(owner?.GetType()).FirstOrDefault(field => field.Name == name)?.GetValue(owner);
 }

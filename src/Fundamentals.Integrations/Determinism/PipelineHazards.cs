@@ -45,7 +45,7 @@ internal static class PipelineHazards
         Property(part, "BaseDelay") is TimeSpan { Ticks: 0 } && Property(part, "DelayGenerator") is null;
 
     private static bool IsUnseeded(Func<double> randomizer) =>
-        IsPollyType(randomizer.Method.DeclaringType) || Hazards.IsUnseeded(randomizer.Target);
+        IsPollyType(randomizer.Method.DeclaringType) || Seeds.HazardOf(randomizer.Target) is not null;
 
     private static bool IsPollyType(Type? type) => type?.Assembly == typeof(ResiliencePipeline).Assembly;
 

@@ -11,73 +11,40 @@ namespace Fundamentals.Integrations;
 public static class SimulationProbes
 {
     /// <summary>The members to probe. Each line has the kind of probe, a type and some of its members.</summary>
-    public const string Members = """
-        static System.DateTime Now UtcNow Today
-        static System.DateTimeOffset Now UtcNow
-        static System.Environment TickCount TickCount64
-        static System.TimeProvider System
-        receiver System.TimeProvider GetUtcNow GetLocalNow GetTimestamp GetElapsedTime CreateTimer
-        static System.Diagnostics.Stopwatch StartNew GetTimestamp GetElapsedTime
-        receiver System.Diagnostics.Stopwatch Start Restart Stop Elapsed ElapsedMilliseconds ElapsedTicks
-        static System.Threading.Thread Sleep
-        static System.Threading.Tasks.Task Delay
-        result System.Threading.Tasks.Task WaitAsync
-        new System.Threading.CancellationTokenSource
-        receiver System.Threading.CancellationTokenSource CancelAfter Token IsCancellationRequested
-        receiver System.Threading.CancellationToken IsCancellationRequested ThrowIfCancellationRequested Register
-        new System.Threading.Timer
-        receiver System.Threading.Timer Change
-        new System.Timers.Timer
-        receiver System.Timers.Timer Start
-        receiver System.Threading.PeriodicTimer WaitForNextTickAsync
-        static System.Guid NewGuid CreateVersion7
-        static System.IO.Path GetRandomFileName
-        static System.Random Shared
-        new System.Random
-        receiver System.Random Next NextInt64 NextDouble NextSingle NextBytes Shuffle GetItems GetString GetHexString
-        result System.Linq.Enumerable Shuffle
-        static System.Security.Cryptography.RandomNumberGenerator GetInt32 GetBytes Fill Shuffle
-        static System.Security.Cryptography.RandomNumberGenerator GetItems GetString GetHexString
-        receiver System.Security.Cryptography.RandomNumberGenerator GetBytes GetNonZeroBytes
-        receiver Polly.ResiliencePipeline Execute ExecuteAsync ExecuteOutcomeAsync
-        result System.Threading.SemaphoreSlim WaitAsync
-        receiver System.Net.Http.HttpClient Send SendAsync GetAsync PostAsync PutAsync PatchAsync DeleteAsync
-        receiver System.Net.Http.HttpClient GetStringAsync GetByteArrayAsync GetStreamAsync
-        receiver System.Net.Http.Json.HttpClientJsonExtensions GetFromJsonAsync DeleteFromJsonAsync
-        receiver System.Net.Http.Json.HttpClientJsonExtensions PostAsJsonAsync PutAsJsonAsync PatchAsJsonAsync
-        receiver System.Threading.RateLimiting.RateLimiter AttemptAcquire AcquireAsync
-        receiver System.Threading.RateLimiting.PartitionedRateLimiter AttemptAcquire AcquireAsync
-        receiver Microsoft.Extensions.Caching.Memory.MemoryCache TryGetValue
-        receiver Microsoft.Extensions.Caching.Memory.IMemoryCache TryGetValue
-        receiver Microsoft.Extensions.Caching.Memory.CacheExtensions Get TryGetValue GetOrCreate GetOrCreateAsync
+    public const string Members = ProbedMembers.All;
+
+    /// <summary>The parameters of those members that take a timeout, a seed, a key, or the size of a new key.</summary>
+    public const string Parameters = "timeout millisecondsTimeout milliseconds Seed key obj keySizeInBits curve";
+
+    /// <summary>
+    /// The assemblies and assembly name prefixes that are not scanned: those that <see cref="Members"/> covers, the
+    /// course's own, and the labs' clients for real servers.
+    /// </summary>
+    public const string KnownAssemblies = """
+        System mscorlib netstandard Microsoft.CSharp Microsoft.Win32 Fundamentals Polly.Core Plotly MessagePack
+        OpenTelemetry Microsoft.Data.Sqlite Microsoft.AspNetCore Npgsql StackExchange.Redis Yarp
+        Microsoft.Extensions.Caching.Memory Microsoft.Extensions.Caching.Abstractions Microsoft.Extensions.Logging
+        Microsoft.Extensions.DependencyInjection Microsoft.Extensions.Options Microsoft.Extensions.Primitives
         """;
 
     /// <summary>Warns if simulated code is using the wall clock or unseeded randomness.</summary>
-    /// <param name="value">The member's result or receiver, which is returned unchanged.</param>
+    /// <param name="value">The member's result or receiver, which is returned.</param>
     /// <param name="member">The member, such as <c>DateTime.Now</c> or <c>new Timer</c>.</param>
     /// <param name="location">The cell and line.</param>
     /// <param name="constructing">The type whose constructor or initializer uses the member, if any.</param>
     public static T Used<T>(T value, string member, string location, Type? constructing)
     {
+        if (value is null)
+            return value;
+        if (member is "Expression.Compile" or "LambdaExpression.Compile")
+            return (T)ExpressionProbes.AddTo(value, location);
         if (value is CancellationTokenSource source && Hazards.SetsRealTimeout(member, source))
             RealTimers.Remember(source);
-
-        // A state machine is constructed before the run, but its initial state is part of the simulation.
-        var simulation = Simulation.Current;
-        var isSimulated = simulation is not null || constructing?.IsAssignableTo(typeof(IStateMachine)) == true;
-        if (!isSimulated || value is null || Hazards.Of(member, value) is not { } hazard)
-            return value;
-        if (simulation is null)
-            WarningLog.Publish(hazard.Describe(location));
-        else
-            simulation.WarningLog.Add(hazard, location);
-        return value;
-    }
-
-    /// <inheritdoc cref="Used{T}(T, string, string, Type)"/>
-    public static Span<T> Used<T>(Span<T> value, string member, string location, Type? constructing)
-    {
-        Used(value.Length, member, location, constructing);
+        if (member == "new Random")
+            Seeds.Apply(value);
+        var site = new ProbeSite(location, constructing);
+        if (site.IsObserved)
+            site.Report(Hazards.Of(member, value));
         return value;
     }
 
@@ -86,24 +53,66 @@ public static class SimulationProbes
     public static T UsedInChain<T>(this T value, string member, string location, Type? constructing) =>
         Used(value, member, location, constructing);
 
+    /// <summary>Warns if simulated code calls a library that uses the wall clock or unseeded randomness.</summary>
+    /// <param name="value">The receiver or the new object, which is returned; null for a static member.</param>
+    /// <param name="type">The type that declares the member.</param>
+    /// <param name="signature">The method's name and parameter names, with "?" after omitted parameters.</param>
+    /// <param name="location">The cell and line.</param>
+    /// <param name="constructing">The type whose constructor or initializer makes the call, if any.</param>
+    public static T Called<T>(T value, Type type, string signature, string location, Type? constructing)
+    {
+        if (value is Random random && signature.StartsWith(".ctor", StringComparison.Ordinal))
+            Seeds.Inherit(random, LibraryCall.Find(type, signature)?.Method);
+        var site = new ProbeSite(location, constructing);
+        if (site.IsObserved)
+            site.Report(LibraryCall.Find(type, signature)?.HazardOn(value));
+        return value;
+    }
+
+    /// <inheritdoc cref="Called{T}(T, Type, string, string, Type)"/>
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public static T CalledInChain<T>(this T value, Type type, string signature, string location, Type? constructing) =>
+        Called(value, type, signature, location, constructing);
+
+    /// <summary>Starts watching an expression that <see cref="Derived"/> or <see cref="Argument"/> ends.</summary>
+    public static int Mark() => Seeds.Mark();
+
+    /// <summary>Remembers an integer computed from the wall clock or unseeded randomness, as a possible seed.</summary>
+    public static T Derived<T>(int mark, T value)
+    {
+        Seeds.Derive(mark, value);
+        return value;
+    }
+
+    /// <summary>Notes an argument for the probe on the call's result, or checks a key that is looked up or hashed.</summary>
+    public static T Argument<T>(int mark, T value, string member, string location, Type? constructing)
+    {
+        var isUnseeded = Seeds.Derive(mark, value);
+        var site = new ProbeSite(location, constructing);
+        if (member == "new Random")
+            Seeds.Offer(value, isUnseeded);
+        else if (site.IsObserved)
+            site.Report(Hazards.OfArgument(member, value));
+        return value;
+    }
+
+    /// <summary>Returns a value after a probe that doesn't need it has been evaluated.</summary>
+    public static T Then<T>(T value, object? probed)
+        where T : allows ref struct => value;
+
     /// <summary>Wraps a method group so that each call is checked, wherever the delegate was created.</summary>
-    public static Func<T> Deferred<T>(Func<T> method, string member, string location, Type? constructing) =>
-        () => Called(method, method(), member, location, constructing);
-
-    /// <inheritdoc cref="Deferred{T}(Func{T}, string, string, Type)"/>
-    public static Func<T, TResult> Deferred<T, TResult>(
-        Func<T, TResult> method, string member, string location, Type? constructing) =>
-        first => Called(method, method(first), member, location, constructing);
-
-    /// <inheritdoc cref="Deferred{T}(Func{T}, string, string, Type)"/>
-    public static Func<T1, T2, TResult> Deferred<T1, T2, TResult>(
-        Func<T1, T2, TResult> method, string member, string location, Type? constructing) =>
-        (first, second) => Called(method, method(first, second), member, location, constructing);
-
-    /// <inheritdoc cref="Deferred{T}(Func{T}, string, string, Type)"/>
-    public static Action<T> Deferred<T>(
-        Action<T> method, string member, string location, Type? constructing) =>
-        first => method(Called(method, first, member, location, constructing));
+    /// <param name="method">The method group.</param>
+    /// <param name="wrap">Creates a delegate that calls the method and its probes.</param>
+    /// <param name="isCompared">Whether the result must equal the wrapper of an equal delegate, as for <c>-=</c>.</param>
+    public static T Deferred<T>(T method, Func<T, T> wrap, bool isCompared)
+        where T : Delegate
+    {
+        ArgumentNullException.ThrowIfNull(method);
+        ArgumentNullException.ThrowIfNull(wrap);
+        var wrapper = wrap(method);
+        var first = MethodGroups.FirstWrapper(method, wrapper);
+        return isCompared ? (T)first : wrapper;
+    }
 
     /// <summary>Makes an exception in a task that simulated code discards fail the run.</summary>
     /// <param name="task">The right side of <c>_ = …</c>, which is returned for the cell to discard.</param>
@@ -122,10 +131,4 @@ public static class SimulationProbes
     /// <inheritdoc cref="Discarded(Task, string)"/>
     public static Task? Discarded<T>(ValueTask<T> task, string location) =>
         Simulation.Current is null ? Task.CompletedTask : Discarded(task.AsTask(), location);
-
-    private static T Called<T>(Delegate method, T value, string member, string location, Type? constructing)
-    {
-        Used(method.Target ?? value, member, location, constructing);
-        return value;
-    }
 }

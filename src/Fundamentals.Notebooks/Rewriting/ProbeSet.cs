@@ -9,24 +9,38 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// which other hosts accept and ignore. <see cref="ProbeWriter"/> then compiles calls to that class into later cells.
 /// </summary>
 /// <remarks>
+/// <para>
 /// The class lists the members in the constant <c>Members</c>, as lines of "kind Namespace.Type Member…". The kind
 /// selects the value to pass: <c>new</c> (the new object; no members), <c>static</c> (a static member's result),
-/// <c>result</c> (an instance or extension method's result) or <c>receiver</c> (the instance, before the call).
+/// <c>result</c> (an instance or extension method's result), <c>receiver</c> (the instance, before the call),
+/// <c>argument</c> (an argument for one of the parameters named in the constant <c>Parameters</c>) or
+/// <c>outcome</c> (such an argument and then the result, for the overloads that have one).
+/// </para>
+/// <para>
+/// If the class has the constant <c>KnownAssemblies</c>, every call into a library that it doesn't name is probed too.
+/// </para>
 /// </remarks>
 internal sealed class ProbeSet
 {
     private readonly ILookup<(string Kind, string Name), string> _types;
+    private readonly HashSet<string> _instanceMembers;
+    private readonly HashSet<string> _receiverTypes;
+    private readonly string[] _parameters;
+    private readonly string[] _knownAssemblies;
 
-    private ProbeSet(string target, string members)
+    private ProbeSet(INamespaceOrTypeSymbol target, string members)
     {
-        Target = target;
-        var entries =
-            from line in members.Split('\n')
-            let words = line.Split(' ', StringSplitOptions.RemoveEmptyEntries | StringSplitOptions.TrimEntries)
+        Target = target.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat);
+        _parameters = Words(Constant(target, "Parameters"));
+        _knownAssemblies = Words(Constant(target, "KnownAssemblies"));
+        var entries = (
+            from words in members.Split('\n').Select(Words)
             where words.Length >= 2
             from name in words[0] == "new" ? words[1].Split('.')[^1..] : words[2..]
-            select (Key: (words[0], name), Type: words[1]);
-        _types = entries.ToLookup(entry => entry.Key, entry => entry.Type);
+            select (Kind: words[0], Name: name, Type: words[1])).ToList();
+        _types = entries.ToLookup(entry => (entry.Kind, entry.Name), entry => entry.Type);
+        _instanceMembers = [.. from entry in entries where entry.Kind is not ("new" or "static") select entry.Name];
+        _receiverTypes = [.. from entry in entries where entry.Kind == "receiver" select entry.Type];
     }
 
     /// <summary>Gets the fully qualified name of the class to call.</summary>
@@ -39,33 +53,53 @@ internal sealed class ProbeSet
         var alias = tree.GetCompilationUnitRoot().Usings
             .FirstOrDefault(directive => directive.Alias?.Name.Identifier.ValueText == "CellProbes");
         var type = alias is null ? null : compilation.GetSemanticModel(tree).GetDeclaredSymbol(alias)?.Target;
-        return type?.GetMembers("Members") is [IFieldSymbol { ConstantValue: string members }]
-            ? new ProbeSet(type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat), members)
-            : null;
+        return type is not null && Constant(type, "Members") is { } members ? new ProbeSet(type, members) : null;
     }
 
-    /// <summary>Tells whether a member is listed with the given kind of probe.</summary>
-    public bool Contains(string kind, ISymbol member) =>
-        member.ContainingType is { } type
-        && _types[(kind, kind == "new" ? type.Name : member.Name)]
-            .Contains($"{type.ContainingNamespace.ToDisplayString()}.{type.Name}");
+    /// <summary>Gets the label, such as <c>Random.Next</c>, if a member or one that it overrides is listed.</summary>
+    public string? LabelOf(string kind, ISymbol? member)
+    {
+        if (member?.ContainingType is not { } type)
+            return null;
+        if (_types[(kind, kind == "new" ? type.Name : member.Name)].Contains(NameOf(type)))
+            return member.Name == ".ctor" ? $"new {type.Name}" : $"{type.Name}.{member.Name}";
+        return LabelOf(kind, (member as IMethodSymbol)?.OverriddenMethod);
+    }
 
-    /// <summary>Tells from syntax alone whether code names a type whose constructors are listed.</summary>
-    public bool MayConstruct(SyntaxNode code) => code.DescendantTokens().Any(token =>
-        _types.Contains(("new", token.ValueText)) && token.Parent?.Parent is not MemberAccessExpressionSyntax);
+    public bool Contains(IParameterSymbol parameter) =>
+        parameter is { RefKind: RefKind.None, Type.IsRefLikeType: false } && _parameters.Contains(parameter.Name);
+
+    public bool IsReceiver(string memberName) => _types.Contains(("receiver", memberName));
+
+    public bool IsReceiver(ITypeSymbol? type) =>
+        type is INamedTypeSymbol { SpecialType: SpecialType.None } && _receiverTypes.Contains(NameOf(type));
+
+    public bool IsConstructor(string typeName) => _types.Contains(("new", typeName));
+
+    /// <summary>Tells whether calls into the assembly with this name are probed.</summary>
+    public bool IsLibrary(string assembly) => _knownAssemblies.Length > 0 && !Array.Exists(
+        _knownAssemblies, known => assembly == known || assembly.StartsWith(known + ".", StringComparison.Ordinal));
 
     /// <summary>Tells from syntax alone whether a name could be a listed member, so most cells skip binding.</summary>
     public bool MayContain(SimpleNameSyntax name)
     {
         var text = name.Identifier.ValueText;
+        var qualifier = (name.Parent as MemberAccessExpressionSyntax)?.Expression;
         if (name.Parent is QualifiedNameSyntax or UsingDirectiveSyntax)
             return false;
-        if (_types.Contains(("receiver", text)) || _types.Contains(("result", text)))
-            return true;
+        if (qualifier is PredefinedTypeSyntax)
+            return _types.Contains(("result", text)); // Spares every `string.Join`.
 
         // A static member is qualified by a type, which is capitalized, or not at all after `using static`.
-        return _types.Contains(("static", text))
-            && (name.Parent is not MemberAccessExpressionSyntax access
-                || access.Expression.GetLastToken().ValueText is [>= 'A' and <= 'Z', ..]);
+        return _instanceMembers.Contains(text) || (_types.Contains(("static", text))
+            && (qualifier is null || qualifier.GetLastToken().ValueText is [>= 'A' and <= 'Z', ..]));
     }
+
+    private static string NameOf(ITypeSymbol type) => $"{type.ContainingNamespace?.ToDisplayString()}.{type.Name}";
+
+    private static string? Constant(INamespaceOrTypeSymbol type, string name) =>
+        type.GetMembers(name) is [IFieldSymbol { ConstantValue: string value }] ? value : null;
+
+    private static string[] Words(string? text) =>
+        text?.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries) ?? [];
 }

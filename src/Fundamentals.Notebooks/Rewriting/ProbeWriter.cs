@@ -1,231 +1,142 @@
 using Microsoft.CodeAnalysis;
-using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
 using Microsoft.CodeAnalysis.Operations;
 
 namespace Fundamentals.Notebooks.Rewriting;
 
-/// <summary>
-/// Wraps uses of <see cref="ProbeSet"/> members in <c>Used(value, member, location, constructingType)</c>, and each
-/// task in <c>_ = task</c> in <c>Discarded(task, location)</c>. Evaluation order and line numbers do not change.
-/// </summary>
+/// <summary>Finds the code in one cell that a <see cref="ProbeSet"/> wants to observe, and wraps it in probes.</summary>
 /// <remarks>
-/// A method group goes through <c>Deferred</c>, and the tail of a <c>?.</c> chain through the extension method
-/// <c>UsedInChain</c>. Both take the same arguments as <c>Used</c>.
+/// Listed members go through <c>Used</c> and <c>Argument</c>, calls into libraries through <c>Called</c>, method groups
+/// through <c>Deferred</c>, integers computed from any of these through <c>Derived</c>, and the task in <c>_ = task</c>
+/// through <c>Discarded</c>. Each returns its value.
 /// </remarks>
-internal sealed class ProbeWriter(ProbeSet probes, Lazy<SemanticModel> model)
+internal sealed class ProbeWriter
 {
-    private readonly List<(SyntaxNode Node, string Prefix, string Suffix)> _calls = [];
-    private readonly TextEdits _edits = new();
+    private readonly ProbeSet _probes;
+    private readonly Lazy<SemanticModel> _model;
+    private readonly Func<string, bool> _isListedType;
+    private readonly bool _hasLibraries;
+    private readonly ProbeCalls _calls;
+    private readonly ProbePlacement _placement;
+
+    public ProbeWriter(ProbeSet probes, Lazy<SemanticModel> model, Func<string, bool> isListedType, bool hasLibraries)
+    {
+        (_probes, _model, _isListedType, _hasLibraries) = (probes, model, isListedType, hasLibraries);
+        _calls = new ProbeCalls(probes.Target, model);
+        _placement = new ProbePlacement(probes, _calls);
+    }
 
     /// <summary>Computes the edits for one cell, binding it only where its syntax suggests a match.</summary>
     public TextEdits Write(SyntaxNode root)
     {
-        var mayConstruct = probes.MayConstruct(root);
+        var mayConstruct = MayConstruct(root);
         foreach (var node in root.DescendantNodes())
         {
-            if (node is SimpleNameSyntax name && probes.MayContain(name))
+            if (node is SimpleNameSyntax name && (_hasLibraries || _probes.MayContain(name)))
                 ProbeMember(name);
-            else if (node is ObjectCreationExpressionSyntax creation && probes.MayConstruct(creation.Type))
-                ProbeConstructor(creation);
-            else if (node is ImplicitObjectCreationExpressionSyntax targetTyped && mayConstruct)
-                ProbeConstructor(targetTyped);
+            else if (node is ObjectCreationExpressionSyntax creation && MayConstruct(creation.Type))
+                ProbeUse(creation);
+            else if (node is ImplicitObjectCreationExpressionSyntax && mayConstruct)
+                ProbeUse(node);
             else if (node is AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.Text: "_" } } discard)
                 ProbeDiscard(discard);
         }
 
-        InsertCalls(root);
-        return _edits;
+        foreach (var variable in root.DescendantNodes().OfType<VariableDeclaratorSyntax>())
+            ProbeVariable(variable);
+        return _calls.ToEdits(root);
     }
 
-    private void InsertCalls(SyntaxNode root)
-    {
-        var wrapped = _calls.Select(call => call.Node).Distinct().ToList();
-        foreach (var node in wrapped)
-        {
-            if (InferredText.NameOf(node, model.Value) is { } name)
-                _calls.Insert(0, (node, name, ""));
-        }
-
-        foreach (var list in wrapped.SelectMany(node => node.Ancestors().OfType<ArgumentListSyntax>()).Distinct())
-            _calls.Insert(0, (list.Arguments[^1], "", InferredText.CallerArgumentsOf(list, model.Value)));
-
-        // In an interpolated string, the colons of `global::` would start a format unless they are in parentheses.
-        foreach (var hole in root.DescendantNodes().OfType<InterpolationSyntax>())
-        {
-            if (_calls.Exists(call => hole.Contains(call.Node)))
-                _calls.Insert(0, (hole.Expression, "(", ")"));
-        }
-
-        // Where calls share a position, the outer one opens first and closes last.
-        var outermostFirst = _calls.OrderByDescending(call => call.Node.Span.Length).ToList();
-        foreach (var call in outermostFirst)
-            _edits.Insert(call.Node.SpanStart, call.Prefix);
-        foreach (var call in Enumerable.Reverse(outermostFirst))
-            _edits.Insert(call.Node.Span.End, call.Suffix);
-    }
+    private bool MayConstruct(SyntaxNode code) => _hasLibraries || code.DescendantTokens().Any(token =>
+        _isListedType(token.ValueText) && token.Parent?.Parent is not MemberAccessExpressionSyntax);
 
     private void ProbeMember(SimpleNameSyntax name)
     {
-        var use = Bind(UseOf(name));
-        var (member, receiver) = use switch
-        {
-            IInvocationOperation { TargetMethod.IsExtensionMethod: true, Arguments: [var first, ..] } call =>
-                (call.TargetMethod, first.Value),
-            IInvocationOperation call => (call.TargetMethod, call.Instance),
-            IMemberReferenceOperation reference => (reference.Member, reference.Instance),
-            _ => default((ISymbol?, IOperation?)),
-        };
-        if (member?.ContainingType is null || IsReplaceableDefault(use!))
-            return;
-        var label = $"{member.ContainingType.Name}.{member.Name}";
-        var byReceiver = receiver is not (null or IInstanceReferenceOperation) && probes.Contains("receiver", member);
-        var isStatic = member.IsStatic && probes.Contains("static", member);
-        if ((byReceiver || isStatic) && WrappableDelegate(use!) is { } type)
-            AddCall(Cast(use!.Syntax, type), "Deferred", ArgumentsFor(use.Syntax, label));
-        else if (byReceiver)
-            AddUse(receiver!.Syntax, label);
-        else if (isStatic || probes.Contains("result", member))
-            AddUse(ResultOf(use!), label);
+        var syntax = ProbedUse.SyntaxOf(name);
+        var operation = _model.Value.GetOperation(syntax);
+        var member = (operation as IDynamicInvocationOperation)?.Operation ?? operation;
+        if (member is not IDynamicMemberReferenceOperation { Instance: { Type: IDynamicTypeSymbol } receiver } dynamic)
+            ProbeUse(syntax);
+        else if (_probes.IsReceiver(dynamic.MemberName))
+            _placement.PlaceOnDynamic(receiver.Syntax, Used(syntax, $"dynamic.{dynamic.MemberName}"));
     }
 
-    // `Clock { get; init; } = TimeProvider.System` may never be used. If it is, the probes on its members notice.
-    private static bool IsReplaceableDefault(IOperation use) => use is IPropertyReferenceOperation
+    private void ProbeUse(SyntaxNode syntax)
     {
-        Property: { IsStatic: true, Type.IsReferenceType: true },
-        Parent: IPropertyInitializerOperation { InitializedProperties: [{ IsReadOnly: false }] },
-    };
-
-    // A wrapper is not equal to the delegate it wraps, so the operands of +=, -= and == stay as they are.
-    private static ITypeSymbol? WrappableDelegate(IOperation use) => use is IMethodReferenceOperation
-    {
-        Method.IsGenericMethod: false,
-        Parent: IDelegateCreationOperation
-        {
-            Parent: not (IEventAssignmentOperation or ICompoundAssignmentOperation or IBinaryOperation),
-            Type: { MetadataName: "Func`1" or "Func`2" or "Func`3" or "Action`1" } type,
-        },
-    } ? type : null;
-
-    // Method groups and target-typed expressions have no type for a generic probe to infer.
-    private SyntaxNode Cast(SyntaxNode value, ITypeSymbol type)
-    {
-        _calls.Insert(0, (value, $"({type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat)})(", ")"));
-        return value;
+        if (Bind(syntax) is not { } use || ProbeExemptions.Cover(use))
+            return;
+        if (DataAround(use.Operation) is { } data)
+            ProbeQuery(data, use);
+        else if (ProbePlan.ForListed(use, _probes) is { } plan)
+            _placement.Place(use, plan);
+        else if (IsCompiled(use.Member) && ProbePlan.ForCompiled(use, _probes) is { } call)
+            ProbeCompiled(use, call);
     }
 
-    private void ProbeConstructor(BaseObjectCreationExpressionSyntax creation)
+    private void ProbeCompiled(ProbedUse use, ProbePlan plan)
     {
-        if (Bind(creation) is not IObjectCreationOperation { Constructor: { } constructor, Type: { } type }
-            || !probes.Contains("new", constructor))
-            return;
+        _placement.Place(use, plan);
 
-        // A target-typed `new()` loses its target once it is the argument of a generic method.
-        var fullName = type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat);
-        if (creation is ImplicitObjectCreationExpressionSyntax)
-            _edits.Insert(creation.NewKeyword.Span.End, " " + fullName);
-        AddUse(creation, $"new {type.Name}");
+        // The library uses what it is given where no probe can see it.
+        foreach (var argument in use.Arguments)
+        {
+            if (argument is { Parameter.RefKind: RefKind.None, Value.Syntax: IdentifierNameSyntax value }
+                && _probes.IsReceiver(argument.Value.Type))
+                _calls.Around(value, Used(value, "argument.Passed"));
+        }
+    }
+
+    // A query provider must get its expression tree unchanged, so the probe follows the operator that takes the tree.
+    private void ProbeQuery(IOperation tree, ProbedUse use)
+    {
+        if (_probes.LabelOf("static", use.Member) is { } label
+            && tree.Parent?.Parent?.Parent is IInvocationOperation { TargetMethod.ContainingType.Name: "Queryable" } call
+            && call.Syntax.FirstAncestorOrSelf<ExpressionSyntax>() is { } query)
+            _calls.AfterValue(query, Used(use.Syntax, label).On("0"));
     }
 
     private void ProbeDiscard(AssignmentExpressionSyntax discard)
     {
-        // The probe may change the expression's type, so its value must be unused.
-        if (Bind(discard) is ISimpleAssignmentOperation
-            {
-                Target: IDiscardOperation,
-                Parent: IExpressionStatementOperation,
-                Value.Type: { Name: "Task" or "ValueTask", ContainingNamespace.Name: "Tasks" },
-            } assignment && StartsTask(assignment.Value))
-            AddCall(discard.Right, "Discarded", LocationOf(discard));
+        if (ProbeDiscards.AbandonsTask(_model.Value.GetOperation(discard)))
+            _calls.Around(discard.Right, new Probe(_probes.Target, "Discarded", "," + Probe.LocationOf(discard)));
     }
 
-    // Other code may still handle a task that comes from a variable, a collection or `await Task.WhenAny(…)`.
-    private static bool StartsTask(IOperation? value) => value switch
+    // As in `var seed = Environment.TickCount`. A mark belongs to one thread, so it cannot span an await.
+    private void ProbeVariable(VariableDeclaratorSyntax variable)
     {
-        IConversionOperation conversion => StartsTask(conversion.Operand),
-        IConditionalAccessOperation access => StartsTask(access.WhenNotNull),
-        IConditionalOperation choice => StartsTask(choice.WhenTrue) && StartsTask(choice.WhenFalse),
-        IPropertyReferenceOperation { Property.Name: "CompletedTask" } => true,
-        IInvocationOperation { TargetMethod: var method } => method.IsAsync
-            || method.MethodKind == MethodKind.DelegateInvoke
-            || (method.OriginalDefinition.ReturnType is not ITypeParameterSymbol && !MayKeepTask(method)),
-        _ => false,
-    };
-
-    // Request coalescing looks like this: `Task Load() => pending ??= Fetch()`.
-    private static bool MayKeepTask(IMethodSymbol method) => method.DeclaringSyntaxReferences
-        .SelectMany(declaration => declaration.GetSyntax().DescendantNodes())
-        .Any(node => node is AssignmentExpressionSyntax
-            or ReturnStatementSyntax { Expression: not InvocationExpressionSyntax }
-            or ArrowExpressionClauseSyntax { Expression: not InvocationExpressionSyntax }
-            or IdentifierNameSyntax { Identifier.Text: "GetOrAdd" or "GetOrCreate" });
-
-    private void AddUse(SyntaxNode? value, string member)
-    {
-        if (value is not ExpressionSyntax)
-            return;
-
-        // The tail of `a?.b.c` is not an expression by itself.
-        if (value.GetFirstToken().Parent is MemberBindingExpressionSyntax or BracketedArgumentListSyntax)
-            _calls.Insert(0, (value, "", $".UsedInChain({ArgumentsFor(value, member)})"));
-        else
-            AddCall(value, "Used", ArgumentsFor(value, member));
+        if (variable.Initializer?.Value is { } value and not RefExpressionSyntax
+            && _calls.AreInside(value)
+            && !value.DescendantNodesAndSelf().OfType<AwaitExpressionSyntax>().Any()
+            && _model.Value.GetTypeInfo(value).Type?.SpecialType
+                is >= SpecialType.System_Int32 and <= SpecialType.System_UInt64)
+            _calls.Around(value, new Probe(_probes.Target, "Derived", "", $"{_probes.Target}.Mark(),"));
     }
 
-    private static string ArgumentsFor(SyntaxNode value, string member) =>
-        $"\"{member}\",{LocationOf(value)},{ConstructingType(value)}";
+    // Besides libraries, the constructor of a cell's subclass of a listed type, which makes an unseen call to its base.
+    private bool IsCompiled(ISymbol member) => member.ContainingType.Locations is [{ IsInMetadata: true }, ..]
+        ? _hasLibraries && _probes.IsLibrary(member.ContainingAssembly.Name)
+        : member.Name == ".ctor" && member.ContainingType.BaseType is { } baseType && _isListedType(baseType.Name);
 
-    // Of two calls around the same expression, the one found later runs later, so it goes outside.
-    private void AddCall(SyntaxNode value, string method, string arguments) =>
-        _calls.Insert(0, (value, $" {probes.Target}.{method}(", $",{arguments})"));
+    private ProbedUse? Bind(SyntaxNode node) =>
+        ProbedUse.Of(_model.Value.GetOperation(node), _model.Value) is { Member.ContainingType: not null } use
+            ? use
+            : null;
 
-    // Null inside nameof and expression trees, where code is data.
-    private IOperation? Bind(SyntaxNode node)
+    private Probe Used(SyntaxNode node, string label) => Probe.At(node, _probes.Target, "Used", $"\"{label}\"");
+
+    // Finds the outermost nameof or expression tree, where code is data.
+    private static IOperation? DataAround(IOperation operation)
     {
-        var operation = model.Value.GetOperation(node);
+        IOperation? data = null;
         for (var outer = operation; outer is not null; outer = outer.Parent)
         {
-            if (outer is INameOfOperation || outer.Type is { ContainingNamespace.Name: "Expressions" })
-                return null;
+            if (outer is INameOfOperation or IAttributeOperation
+                || (outer is IAnonymousFunctionOperation && IsTree(outer.Parent)))
+                data = outer;
         }
 
-        return operation;
+        return data;
     }
 
-    private static SyntaxNode UseOf(SimpleNameSyntax name)
-    {
-        var isQualified = name.Parent is MemberBindingExpressionSyntax
-            || (name.Parent is MemberAccessExpressionSyntax access && access.Name == name);
-        var member = isQualified ? name.Parent! : name;
-        return member.Parent as InvocationExpressionSyntax ?? member;
-    }
-
-    // A void method has no result to wrap, so its first argument stands in.
-    private SyntaxNode? ResultOf(IOperation use) => use switch
-    {
-        IMethodReferenceOperation => null,
-        IInvocationOperation { TargetMethod.ReturnsVoid: true, Syntax: InvocationExpressionSyntax call } =>
-            call.ArgumentList.Arguments is [{ Expression: var first }, ..]
-            && model.Value.GetTypeInfo(first).ConvertedType is { } type
-                ? first is IdentifierNameSyntax ? first : Cast(first, type)
-                : null,
-        _ => use.Syntax,
-    };
-
-    private static string ConstructingType(SyntaxNode node)
-    {
-        var member = node.FirstAncestorOrSelf<MemberDeclarationSyntax>();
-        var isConstruction = member is ConstructorDeclarationSyntax or FieldDeclarationSyntax
-            or PropertyDeclarationSyntax { Initializer: not null };
-        return isConstruction && member!.Parent is TypeDeclarationSyntax type
-            ? $"typeof({type.Identifier.Text}{type.TypeParameterList})"
-            : "null";
-    }
-
-    private static string LocationOf(SyntaxNode node)
-    {
-        var span = node.GetLocation().GetMappedLineSpan();
-        var location = $"{Path.GetFileName(span.Path)}, line {span.StartLinePosition.Line + 1}";
-        return SymbolDisplay.FormatLiteral(location, quote: true);
-    }
+    private static bool IsTree(IOperation? conversion) => conversion?.Type?.ContainingNamespace?.Name == "Expressions";
 }

@@ -32,11 +32,12 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
     // variable not used yet, an async function without await.
     private static readonly HashSet<string> Unimportant = new(StringComparer.Ordinal) { "CS1701", "CS1702", "CS1705", "CS0168", "CS0219", "CS0169", "CS0649", "CS0414", "CS1998", "CS8321", "CS9113" };
 
+    private readonly ProbeScope _probes = new();
+
     // Slot 0 is for a host object, which these scripts do not have; each submission then takes the next one.
     private object?[] _submissions = new object?[64];
     private Dialect _dialect = new();
     private CSharpCompilation? _last;
-    private ProbeSet? _probes;
     private int _compiled;
 
     /// <summary>Tells whether an assembly is what a cell was compiled to.</summary>
@@ -121,7 +122,7 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
 
         _compiled = number;
         _last = compilation;
-        _probes = ProbeSet.DeclaredIn(compilation) ?? _probes;
+        _probes.Observe(compilation, part.References);
         if (_submissions.Length < number + 2)
             Array.Resize(ref _submissions, _submissions.Length * 2);
         // Comments or using directives alone: nothing to run, but the names hold from here on.
@@ -169,8 +170,8 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
         MemoryStream image, MemoryStream symbols, CancellationToken cancellationToken)
     {
         var model = ModelOf(plain);
-        var root = plain.GetRoot(cancellationToken);
-        if (_probes is not null && new ProbeWriter(_probes, model).Write(root) is { IsEmpty: false } probes)
+        var root = plain.GetCompilationUnitRoot(cancellationToken);
+        foreach (var probes in _probes.Write(root, model, references.Count > 0).TakeWhile(edits => !edits.IsEmpty))
         {
             var tree = Parse(probes.Apply(plain.ToString()), plain.FilePath);
             var probed = Emit(number, tree, ModelOf(tree), references, image, symbols, cancellationToken);

@@ -15,6 +15,8 @@ public sealed class ProbeWriterTests : IDisposable
                 Console.Write($"{member}={value};");
                 return value;
             }
+
+            public static T Then<T>(T value, object probed) => value;
         }
         """;
 
@@ -33,7 +35,7 @@ public sealed class ProbeWriterTests : IDisposable
         Assert.Equal(
             "new Version=1.2;Version.Major=1.2;", await _session.StdoutAsync("Version v = new(1, 2); v?.Major"));
         Assert.Equal("Math.Abs=1;", await _session.StdoutAsync("nameof(v.Major) + MathF.Abs(-2) + Math.Abs(-1)"));
-        Assert.Equal("", await _session.StdoutAsync("new[] { -1 }.AsQueryable().Sum(n => Math.Abs(n))"));
+        Assert.Equal("Math.Abs=0;", await _session.StdoutAsync("new[] { -1 }.AsQueryable().Sum(n => Math.Abs(n))"));
         Assert.StartsWith(
             "Cell 10, line 1, column 25: warning CS0162",
             (await _session.RunAsync("Math.Abs(1); if (false) v = null;")).OfType<StreamOutput>().First().Text);

@@ -3,11 +3,14 @@ namespace Fundamentals.Simulator;
 /// <summary>An API that gives wrong or unrepeatable results in simulated code, and its replacement.</summary>
 internal sealed record Hazard(string Api, string Problem, string Replacement)
 {
+    private const string OnWallClock = "runs on the wall clock, not on virtual time, so the results may be wrong";
+
     public static readonly Hazard TokenTimeout =
         WallClock("a CancellationTokenSource timeout", "new CancellationTokenSource(timeout, sim)");
 
-    public static Hazard WallClock(string api, string replacement) =>
-        new(api, "runs on the wall clock, not on virtual time, so the results may be wrong", replacement);
+    public bool IsWallClock => Problem == OnWallClock;
+
+    public static Hazard WallClock(string api, string replacement) => new(api, OnWallClock, replacement);
 
     public static Hazard Unseeded(string api, string replacement) =>
         new(api, "ignores the simulation's seed, so the run cannot be replayed", replacement);

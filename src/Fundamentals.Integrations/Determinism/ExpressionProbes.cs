@@ -1,0 +1,42 @@
+using System.Linq.Expressions;
+using System.Reflection;
+using Fundamentals.Simulator;
+
+namespace Fundamentals.Integrations;
+
+/// <summary>Adds probes to an expression tree as it is compiled. Until then, it is data and must stay as it is.</summary>
+internal sealed class ExpressionProbes(string location) : ExpressionVisitor
+{
+    public static object AddTo(object tree, string location) => new ExpressionProbes(location).Visit((Expression)tree);
+
+    protected override Expression VisitUnary(UnaryExpression node) =>
+        node.NodeType == ExpressionType.Quote ? node : base.VisitUnary(node);
+
+    protected override Expression VisitMember(MemberExpression node) =>
+        Probed(base.VisitMember(node), (node.Member as PropertyInfo)?.GetMethod);
+
+    protected override Expression VisitMethodCall(MethodCallExpression node)
+    {
+        var call = (MethodCallExpression)base.VisitMethodCall(node);
+        if (call.Object?.Type is { } type && (type == typeof(Random) || type == typeof(TimeProvider)))
+        {
+            var receiver = Expression.Invoke(Expression.Constant(new Func<object, object>(Checked)), call.Object);
+            call = call.Update(Expression.Convert(receiver, type), call.Arguments);
+        }
+
+        return Probed(call, node.Method);
+    }
+
+    private Expression Probed(Expression node, MethodBase? member) =>
+        member is not null && MemberHazards.Of(member) is { } hazard
+            ? Expression.Block(Expression.Invoke(Expression.Constant(new Action(() => Report(hazard)))), node)
+            : node;
+
+    private object Checked(object receiver)
+    {
+        Report(Hazards.OfObject(receiver));
+        return receiver;
+    }
+
+    private void Report(Hazard? hazard) => new ProbeSite(location, constructing: null).Report(hazard);
+}

@@ -1,0 +1,133 @@
+namespace Fundamentals.Integrations;
+
+/// <summary>The members of .NET and Polly that can involve the wall clock or unseeded randomness.</summary>
+internal static class ProbedMembers
+{
+    public const string All = Clocks + Timers + Waits + Randomness + Cryptography + Hashes + Libraries + Indirect;
+
+    private const string Clocks = """
+        static System.DateTime Now UtcNow Today
+        static System.DateTimeOffset Now UtcNow
+        static System.Environment TickCount TickCount64 CpuUsage
+        static System.GC GetTotalPauseDuration
+        static System.TimeProvider System
+        receiver System.TimeProvider GetUtcNow GetLocalNow GetTimestamp GetElapsedTime CreateTimer
+        static System.Diagnostics.Stopwatch StartNew GetTimestamp GetElapsedTime
+        receiver System.Diagnostics.Stopwatch Start Restart Stop Elapsed ElapsedMilliseconds ElapsedTicks
+        result System.Diagnostics.Process StartTime TotalProcessorTime UserProcessorTime PrivilegedProcessorTime
+        result System.Diagnostics.ProcessThread StartTime TotalProcessorTime UserProcessorTime PrivilegedProcessorTime
+        result System.Diagnostics.Activity Start
+        result System.Diagnostics.ActivitySource StartActivity
+
+        """;
+
+    private const string Timers = """
+        static System.Threading.Thread Sleep
+        static System.Threading.Tasks.Task Delay
+        result System.Threading.Tasks.Task WaitAsync
+        new System.Threading.CancellationTokenSource
+        receiver System.Threading.CancellationTokenSource CancelAfter Token IsCancellationRequested
+        receiver System.Threading.CancellationToken IsCancellationRequested ThrowIfCancellationRequested Register
+        new System.Threading.Timer
+        receiver System.Threading.Timer Change
+        new System.Timers.Timer
+        receiver System.Timers.Timer Start
+        receiver System.Threading.PeriodicTimer WaitForNextTickAsync
+        static System.Threading.ThreadPool RegisterWaitForSingleObject UnsafeRegisterWaitForSingleObject
+
+        """;
+
+    private const string Waits = """
+        outcome System.Threading.Tasks.Task Wait WaitAll WaitAny
+        outcome System.Threading.SemaphoreSlim Wait WaitAsync
+        outcome System.Threading.ManualResetEventSlim Wait
+        outcome System.Threading.CountdownEvent Wait
+        outcome System.Threading.Barrier SignalAndWait
+        outcome System.Threading.WaitHandle WaitOne WaitAll WaitAny SignalAndWait
+        outcome System.Threading.Monitor TryEnter Wait
+        outcome System.Threading.Lock TryEnter
+        outcome System.Threading.SpinLock TryEnter
+        outcome System.Threading.SpinWait SpinUntil
+        outcome System.Threading.Thread Join
+        outcome System.Threading.ReaderWriterLockSlim TryEnterReadLock TryEnterWriteLock TryEnterUpgradeableReadLock
+        outcome System.Collections.Concurrent.BlockingCollection TryAdd TryTake TryAddToAny TryTakeFromAny
+        outcome System.Diagnostics.Process WaitForExit
+
+        """;
+
+    private const string Randomness = """
+        static System.Guid NewGuid CreateVersion7
+        static System.IO.Path GetRandomFileName GetTempFileName
+        static System.IO.Directory CreateTempSubdirectory
+        static System.Diagnostics.ActivityTraceId CreateRandom
+        static System.Diagnostics.ActivitySpanId CreateRandom
+        static System.Random Shared
+        new System.Random
+        argument System.Random .ctor
+        receiver System.Random Next NextInt64 NextDouble NextSingle NextBytes Shuffle GetItems GetString GetHexString
+        result System.Linq.Enumerable Shuffle
+        result System.Linq.Queryable Shuffle
+        result System.Linq.AsyncEnumerable Shuffle
+
+        """;
+
+    private const string Cryptography = """
+        static System.Security.Cryptography.RandomNumberGenerator GetInt32 GetBytes Fill Shuffle
+        static System.Security.Cryptography.RandomNumberGenerator GetItems GetString GetHexString
+        receiver System.Security.Cryptography.RandomNumberGenerator GetBytes GetNonZeroBytes
+        receiver System.Security.Cryptography.SymmetricAlgorithm GenerateKey GenerateIV IV
+        outcome System.Security.Cryptography.RSA Create
+        outcome System.Security.Cryptography.DSA Create
+        outcome System.Security.Cryptography.ECDsa Create
+        outcome System.Security.Cryptography.ECDiffieHellman Create
+        result System.Security.Cryptography.RSA Encrypt
+        result System.Security.Cryptography.ECDsa SignData SignHash
+        result System.Security.Cryptography.ECAlgorithm GenerateKey
+        static System.Security.Cryptography.MLKem GenerateKey
+        static System.Security.Cryptography.MLDsa GenerateKey
+
+        """;
+
+    private const string Hashes = """
+        receiver System.Object GetHashCode
+        result System.String GetHashCode
+        result System.StringComparer GetHashCode
+        receiver System.Collections.Generic.EqualityComparer GetHashCode
+        argument System.Collections.Generic.EqualityComparer GetHashCode
+        receiver System.Collections.Generic.IEqualityComparer GetHashCode
+        argument System.Collections.Generic.IEqualityComparer GetHashCode
+        static System.Runtime.CompilerServices.RuntimeHelpers GetHashCode
+        static System.HashCode Combine
+        result System.HashCode ToHashCode
+
+        """;
+
+    private const string Libraries = """
+        receiver Polly.ResiliencePipeline Execute ExecuteAsync ExecuteOutcomeAsync
+        receiver System.Net.Http.HttpClient Send SendAsync GetAsync PostAsync PutAsync PatchAsync DeleteAsync
+        receiver System.Net.Http.HttpClient GetStringAsync GetByteArrayAsync GetStreamAsync
+        receiver System.Net.Http.Json.HttpClientJsonExtensions GetFromJsonAsync DeleteFromJsonAsync
+        receiver System.Net.Http.Json.HttpClientJsonExtensions PostAsJsonAsync PutAsJsonAsync PatchAsJsonAsync
+        receiver System.Threading.RateLimiting.RateLimiter AttemptAcquire AcquireAsync
+        receiver System.Threading.RateLimiting.PartitionedRateLimiter AttemptAcquire AcquireAsync
+        new System.Threading.RateLimiting.FixedWindowRateLimiter
+        new System.Threading.RateLimiting.SlidingWindowRateLimiter
+        new System.Threading.RateLimiting.TokenBucketRateLimiter
+        static System.Threading.RateLimiting.RateLimitPartition GetFixedWindowLimiter GetSlidingWindowLimiter
+        static System.Threading.RateLimiting.RateLimitPartition GetTokenBucketLimiter
+        receiver Microsoft.Extensions.Caching.Memory.MemoryCache TryGetValue
+        argument Microsoft.Extensions.Caching.Memory.MemoryCache TryGetValue
+        receiver Microsoft.Extensions.Caching.Memory.IMemoryCache TryGetValue
+        argument Microsoft.Extensions.Caching.Memory.IMemoryCache TryGetValue
+        receiver Microsoft.Extensions.Caching.Memory.CacheExtensions Get TryGetValue GetOrCreate GetOrCreateAsync
+        argument Microsoft.Extensions.Caching.Memory.CacheExtensions Get TryGetValue GetOrCreate GetOrCreateAsync
+
+        """;
+
+    private const string Indirect = """
+        receiver System.Reflection.MethodBase Invoke
+        receiver System.Reflection.PropertyInfo GetValue
+        receiver System.Linq.Expressions.Expression Compile
+        receiver System.Linq.Expressions.LambdaExpression Compile
+        """;
+}

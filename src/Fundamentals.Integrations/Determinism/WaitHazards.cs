@@ -1,0 +1,29 @@
+using Fundamentals.Simulator;
+
+namespace Fundamentals.Integrations;
+
+/// <summary>Reports waits whose timeout passed in real time. One that succeeds or only polls is correct.</summary>
+internal static class WaitHazards
+{
+    [ThreadStatic]
+    private static bool HasTimeout;
+
+    /// <summary>Notes the timeout of the wait that is about to start, which is not a hazard yet.</summary>
+    public static Hazard? Begin(object? timeout)
+    {
+        HasTimeout = timeout is > 0 or TimeSpan { Ticks: > 0 };
+        return null;
+    }
+
+    public static Hazard? Of(string member, object result)
+    {
+        if (!HasTimeout)
+            return null;
+        HasTimeout = false;
+        if (result is Task { IsCompleted: false })
+            return Hazard.WallClock(member, "a Queue of TaskCompletionSource and WaitAsync(timeout, sim)");
+        return result is false or -1 or WaitHandle.WaitTimeout
+            ? Hazard.WallClock($"the timeout of {member}", "await task.WaitAsync(timeout, sim) or node.SetTimer")
+            : null;
+    }
+}
