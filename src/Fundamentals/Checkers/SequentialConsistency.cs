@@ -48,6 +48,8 @@ public static class SequentialConsistency
         var isKnown = model.GetType() == typeof(RegisterModel) && ReadsFromRelation.IsKnownIn(history);
         if (isKnown && !limit.IsShort(history.Operations.Length))
             return CheckByReads(limit, history, name) with { Explored = limit.Explored };
+        if (!limit.IsShort(history.Operations.Length) && Refute(limit, history, model, name) is { } refuted)
+            return refuted with { Explored = limit.Explored };
         var plain = isKnown ? limit.Share(Math.Min(PlainConfigurations, limit.Left / 2)) : limit;
         var search = new SequentialSearch<System.Collections.Immutable.ImmutableSortedDictionary<string, TState>>(history.Operations, new WholeModel<TState>(model), plain);
         return search.Run() switch
@@ -58,6 +60,10 @@ public static class SequentialConsistency
             false => Violation(search, name, limit),
         };
     }
+
+    // The search would have to rule out every interleaving to report what one client's results already show.
+    private static Violated? Refute<TState>(SearchLimit limit, History history, IModel<TState> model, string name)
+        where TState : notnull => SessionContradiction.Find(history, model, limit)?.ToVerdict(name);
 
     private static Verdict CheckByReads(SearchLimit limit, History history, string name)
     {
