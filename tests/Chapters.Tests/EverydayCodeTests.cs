@@ -202,7 +202,8 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
                 if (source is null) Thread.Sleep(1); else Thread.Sleep(2);
                 void Pause() => Thread.Sleep(1);
                 Action pause = () => Thread.Sleep(1);
-                _ = (source?.GetHashCode(), ((int?)1)?.GetHashCode(), string.GetHashCode("a"), DayOfWeek.Monday.GetHashCode());
+                _ = (source?.GetHashCode(), ((int?)1)?.GetHashCode());
+                _ = (string.GetHashCode("a"), DayOfWeek.Monday.GetHashCode());
                 _ = new[] { "a" }.Select(StringComparer.Ordinal.GetHashCode);
                 long ticks = DateTime.Now.Ticks, sum = seeded.Next() + ticks;
                 new SemaphoreSlim(0).Wait(timeout: default);

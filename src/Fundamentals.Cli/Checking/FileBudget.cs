@@ -79,7 +79,9 @@ internal sealed class FileBudget(CheckLimits limits)
         return Elapsed > _maxTime ? undecided with { Reason = TimeReason } : undecided;
     }
 
-    /// <summary>Shrinks a violation's evidence within what is left. Each trial may allocate as much as a check.</summary>
+    /// <summary>
+    /// Shrinks a violation's evidence within what is left. Each trial may allocate as much as a check.
+    /// </summary>
     /// <exception cref="BudgetExceededException">A limit was reached.</exception>
     public Violated Shrink(Func<History, CheckLimits, Verdict> check, History history, Violated violated) =>
         SmallestEvidence.Of(history, violated, (trial, trialLimits) =>

@@ -4,7 +4,9 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
 
-/// <summary>Adds probes to an expression tree as it is compiled. Until then, it is data and must stay as it is.</summary>
+/// <summary>
+/// Adds probes to an expression tree as it is compiled. Until then, it is data and must stay as it is.
+/// </summary>
 internal sealed class ExpressionProbes(string location) : ExpressionVisitor
 {
     public static object AddTo(object tree, string location) => new ExpressionProbes(location).Visit((Expression)tree);

@@ -4,7 +4,9 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
 
-/// <summary>Recognizes hash codes that differ between processes, by following <c>GetHashCode</c> to its sources.</summary>
+/// <summary>
+/// Recognizes hash codes that differ between processes, by following <c>GetHashCode</c> to its sources.
+/// </summary>
 internal static class HashHazards
 {
     private const int MaxMethods = 64;

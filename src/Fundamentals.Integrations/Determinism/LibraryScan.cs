@@ -4,7 +4,9 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
 
-/// <summary>What a library method can reach through direct calls, read once from its IL and that of its callees.</summary>
+/// <summary>
+/// What a library method can reach through direct calls, read once from its IL and that of its callees.
+/// </summary>
 internal sealed class LibraryScan
 {
     // Breadth first, so a large library's nearest code is read in a few milliseconds.

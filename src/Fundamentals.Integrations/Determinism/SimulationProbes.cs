@@ -84,7 +84,9 @@ public static class SimulationProbes
         return value;
     }
 
-    /// <summary>Notes an argument for the probe on the call's result, or checks a key that is looked up or hashed.</summary>
+    /// <summary>
+    /// Notes an argument for the probe on the call's result, or checks a key that is looked up or hashed.
+    /// </summary>
     public static T Argument<T>(int mark, T value, string member, string location, Type? constructing)
     {
         var isUnseeded = Seeds.Derive(mark, value);

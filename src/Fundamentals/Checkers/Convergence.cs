@@ -116,16 +116,20 @@ public static class Convergence
 
     private static KeyConvergence? Of(string key, IEnumerable<Operation> operations, SearchLimit limit)
     {
-        var writes = Counted(operations, limit).Where(operation => operation.Action != "read" && operation.Outcome != Outcome.Failed).ToList();
+        var writes = Counted(operations, limit)
+            .Where(operation => operation.Action != "read" && operation.Outcome != Outcome.Failed).ToList();
         var lastWrite = writes.Select(write => (Event: write.Ended == Operation.Never ? write.Invoke : write.Ended, At: write.ReturnedAt ?? write.InvokedAt))
             .DefaultIfEmpty((Event: -1, At: TimeSpan.Zero)).Max();
-        var reads = Counted(operations, limit).Where(operation => operation is { Action: "read", Outcome: Outcome.Ok } && operation.Invoke > lastWrite.Event).ToList();
+        var reads = Counted(operations, limit)
+            .Where(operation => operation is { Action: "read", Outcome: Outcome.Ok })
+            .Where(read => read.Invoke > lastWrite.Event).ToList();
         if (reads.Count == 0)
             return null;
         var final = reads.MaxBy(read => read.Return)!.Output;
         var explicable = Counted(reads, limit).Where(ExplicableBy(writes, reads, final)).ToHashSet();
         var lastReads = Counted(reads, limit).GroupBy(read => read.Process, StringComparer.Ordinal)
-            .OrderBy(group => group.Key, StringComparer.Ordinal).Select(group => group.MaxBy(read => read.Return)!).ToList();
+            .OrderBy(group => group.Key, StringComparer.Ordinal)
+            .Select(group => group.MaxBy(read => read.Return)!).ToList();
         var tellingReads = lastReads.Where(read => !explicable.Contains(read)).ToImmutableArray();
         if (tellingReads.Length < lastReads.Count && tellingReads.All(read => Equals(read.Output, final)))
             return null;
