@@ -7,7 +7,7 @@ namespace Fundamentals.Charts;
 /// What each node draws for each of a few keys, as a table: the winner of each row in its own colour, the others the
 /// darker the higher they drew.
 /// </summary>
-public static class RendezvousChart
+public static partial class RendezvousChart
 {
     /// <summary>The most keys drawn; of more, the first are.</summary>
     public const int MaxKeys = 20;

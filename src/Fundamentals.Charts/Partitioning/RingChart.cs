@@ -7,7 +7,7 @@ namespace Fundamentals.Charts;
 /// The circle of a <see cref="ConsistentHashRing"/>: a band that is coloured by the owner of each range, the points where
 /// there are few, and keys on their way to the point that owns them.
 /// </summary>
-public static class RingChart
+public static partial class RingChart
 {
     /// <summary>The most keys drawn; of more, the first are.</summary>
     public const int MaxKeys = 500;

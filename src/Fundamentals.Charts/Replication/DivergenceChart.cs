@@ -4,7 +4,7 @@ using Trace = Fundamentals.Simulator.Trace;
 namespace Fundamentals.Charts;
 
 /// <summary>How far replicas are apart over time: a row for each, darker the farther it is behind, with faults as dashed frames.</summary>
-public static class DivergenceChart
+public static partial class DivergenceChart
 {
     // More cells than this have no room for their numbers; colour and hover text have to do.
     private const int MaxNumbers = 24;

@@ -15,7 +15,7 @@ public enum MessageGrouping
 }
 
 /// <summary>How many messages there are of each kind, and what became of them.</summary>
-public static class MessageCountChart
+public static partial class MessageCountChart
 {
     /// <summary>The most bars that are drawn; the others are added up in one.</summary>
     public const int MaxBars = 20;

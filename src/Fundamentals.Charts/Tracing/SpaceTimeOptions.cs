@@ -3,7 +3,7 @@ using Fundamentals.Simulator;
 namespace Fundamentals.Charts;
 
 /// <summary>What a <see cref="SpaceTimeChart"/> shows.</summary>
-public sealed record SpaceTimeOptions
+public sealed partial record SpaceTimeOptions
 {
     /// <summary>
     /// Gets which nodes and clients have a line, from top to bottom. Default: null, those that the trace mentions, clients

@@ -9,7 +9,7 @@ namespace Fundamentals.Kernel.Execution;
 /// </summary>
 internal interface ICellEngine
 {
-    /// <inheritdoc cref="CSharpSession.RunAsync"/>
+    /// <inheritdoc cref="CSharpSession.RunAsync(string, int, Action{CellOutput}, CancellationToken)"/>
     Task<CellResult> RunAsync(string code, int cellNumber, Action<CellOutput> emit, CancellationToken interrupt);
 
     /// <inheritdoc cref="CSharpSession.CheckCompleteness"/>

@@ -71,14 +71,14 @@ public abstract class KeyedModel<TState>(TState initial) : IModel<TState>
     public virtual bool DependsOnProcess => false;
 
     /// <inheritdoc/>
-    public bool TryStep(TState state, Operation operation, out TState next)
+    public virtual bool TryStep(TState state, Operation operation, out TState next)
     {
         ArgumentNullException.ThrowIfNull(operation);
         return TryDo(state, operation, out next);
     }
 
     /// <inheritdoc/>
-    public bool IsReadOnly(Operation operation)
+    public virtual bool IsReadOnly(Operation operation)
     {
         ArgumentNullException.ThrowIfNull(operation);
         return ChangesNothing(operation);

@@ -50,7 +50,7 @@ public sealed record Violated(string Model, string Reason, ImmutableArray<Operat
 /// <summary>Neither is certain: a limit was reached first, or the history does not tell.</summary>
 /// <param name="Model">What was asked for.</param>
 /// <param name="Reason">Why, such as <c>stopped after 30 s</c>.</param>
-public sealed record Undecided(string Model, string Reason) : Verdict(Model)
+public sealed partial record Undecided(string Model, string Reason) : Verdict(Model)
 {
     /// <summary>Says why.</summary>
     public override string ToString() => $"undecided on {Model}: {Reason}";

@@ -5,7 +5,7 @@ namespace Fundamentals.Histories;
 /// <param name="line">The line, from 1; 0 if it is about the whole.</param>
 /// <param name="problem">What is wrong.</param>
 /// <param name="column">The column, from 1; 0 if it is about the whole line.</param>
-public sealed class HistoryFormatException(string source, int line, string problem, int column = 0)
+public sealed partial class HistoryFormatException(string source, int line, string problem, int column = 0)
     : FormatException($"{source}{(line > 0 ? $":{line}" : string.Empty)}{(column > 0 ? $":{column}" : string.Empty)}: {problem}")
 {
     /// <summary>Gets the line, from 1; 0 if it is about the whole.</summary>

@@ -10,7 +10,7 @@ namespace Fundamentals.Histories;
 /// threads. So what it records as one after the other really was, and what it records as overlapping may have been.
 /// </remarks>
 /// <param name="clock">What tells the time.</param>
-public sealed class HistoryRecorder(TimeProvider clock)
+public sealed partial class HistoryRecorder(TimeProvider clock)
 {
     private readonly TimeProvider _clock = clock ?? throw new ArgumentNullException(nameof(clock));
     private readonly long _start = clock.GetTimestamp();
@@ -75,7 +75,7 @@ public sealed class HistoryRecorder(TimeProvider clock)
     }
 
     /// <summary>Records a call without an answer from beginning to end.</summary>
-    /// <inheritdoc cref="Record{T}"/>
+    /// <inheritdoc cref="Record{T}(string, string, string, object, Func{Task{T}}, Func{Exception, bool}, Func{T, object})"/>
     public Task Record(string process, string action, string? key, object? input, Func<Task> call, Func<Exception, bool>? hadNoEffect = null)
     {
         ArgumentNullException.ThrowIfNull(call);

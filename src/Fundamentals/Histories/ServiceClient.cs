@@ -69,9 +69,14 @@ public sealed record Refusal(string Reason, bool HadNoEffect)
 }
 
 /// <summary>A node answered that its service will not do what was asked, because it cannot keep its promise now.</summary>
-/// <param name="message">Who refused what, and why.</param>
-public sealed class UnavailableException(string message) : Exception(message)
+public sealed partial class UnavailableException : Exception
 {
+    /// <summary>Creates the exception with the reason for the refusal.</summary>
+    public UnavailableException(string message)
+        : base(message)
+    {
+    }
+
     /// <summary>
     /// Gets a value indicating whether the request certainly had no effect and never will have. If not, it is in doubt, as
     /// after a timeout.

@@ -41,25 +41,11 @@ public abstract partial record Latency
 
     /// <summary>Now one distribution, now another.</summary>
     /// <param name="parts">Each with its weight, which is positive; they need not add up to 1.</param>
-    public static Latency Mixture(params (double Weight, Latency Latency)[] parts)
-    {
-        ArgumentNullException.ThrowIfNull(parts);
-        return parts.Length > 0 && Array.TrueForAll(parts, part => part.Latency is not null && double.IsFinite(part.Weight) && part.Weight > 0)
-            ? new MixtureLatency([.. parts])
-            : throw new ArgumentException("A mixture needs at least one part, and each part a latency and a positive weight.", nameof(parts));
-    }
+    public static Latency Mixture(params (double Weight, Latency Latency)[] parts) => new MixtureLatency(parts);
 
     /// <summary>What was measured: each draw is one of the samples.</summary>
     /// <param name="samples">At least one; none negative.</param>
-    public static Latency Empirical(IEnumerable<TimeSpan> samples)
-    {
-        ArgumentNullException.ThrowIfNull(samples);
-        TimeSpan[] sorted = [.. samples.Order()];
-        if (sorted.Length == 0)
-            throw new ArgumentException("An empirical distribution needs at least one sample.", nameof(samples));
-        Require.NotNegative(sorted[0], nameof(samples));
-        return new EmpiricalLatency(sorted);
-    }
+    public static Latency Empirical(IEnumerable<TimeSpan> samples) => new EmpiricalLatency(samples);
 
     /// <summary>Returns a random duration from this distribution. It is never negative.</summary>
     /// <param name="random">The source of randomness.</param>
@@ -80,22 +66,26 @@ public abstract partial record Latency
     internal static long Round(double ticks) => (long)Math.Round(Math.Min(ticks, TimeSpan.TicksPerDay * 1000.0));
 }
 
-internal sealed record ConstantLatency(TimeSpan Value) : Latency
+/// <summary>The distribution that <see cref="Latency.Constant"/> returns.</summary>
+public sealed partial record ConstantLatency(TimeSpan Value) : Latency
 {
     internal override long Ticks(RandomStream random) => Value.Ticks;
 }
 
-internal sealed record UniformLatency(TimeSpan Min, TimeSpan Max) : Latency
+/// <summary>The distribution that <see cref="Latency.Uniform"/> returns.</summary>
+public sealed partial record UniformLatency(TimeSpan Min, TimeSpan Max) : Latency
 {
     internal override long Ticks(RandomStream random) => Round(Min.Ticks + random.NextDouble() * (Max - Min).Ticks);
 }
 
-internal sealed record ExponentialLatency(TimeSpan Mean) : Latency
+/// <summary>The distribution that <see cref="Latency.Exponential"/> returns.</summary>
+public sealed partial record ExponentialLatency(TimeSpan Mean) : Latency
 {
     internal override long Ticks(RandomStream random) => Round(-Mean.Ticks * Math.Log(1 - random.NextDouble()));
 }
 
-internal sealed record NormalLatency(TimeSpan Mean, TimeSpan Deviation) : Latency
+/// <summary>The distribution that <see cref="Latency.Normal"/> returns.</summary>
+public sealed partial record NormalLatency(TimeSpan Mean, TimeSpan Deviation) : Latency
 {
     internal override long Ticks(RandomStream random)
     {
@@ -120,32 +110,58 @@ internal sealed record NormalLatency(TimeSpan Mean, TimeSpan Deviation) : Latenc
     }
 }
 
-internal sealed record LogNormalLatency(TimeSpan Median, double Sigma) : Latency
+/// <summary>The distribution that <see cref="Latency.LogNormal"/> returns.</summary>
+public sealed partial record LogNormalLatency(TimeSpan Median, double Sigma) : Latency
 {
     internal override long Ticks(RandomStream random) => Round(Median.Ticks * Math.Exp(Sigma * NormalLatency.Standard(random)));
 }
 
 /// <summary>Longer than x with probability (Min / x)^Shape.</summary>
-internal sealed record ParetoLatency(TimeSpan Min, double Shape) : Latency
+public sealed partial record ParetoLatency(TimeSpan Min, double Shape) : Latency
 {
     internal override long Ticks(RandomStream random) => Round(Min.Ticks * Math.Pow(1 - random.NextDouble(), -1 / Shape));
 }
 
-internal sealed record MixtureLatency((double Weight, Latency Latency)[] Parts) : Latency
+/// <summary>The distribution that <see cref="Latency.Mixture"/> returns.</summary>
+public sealed partial record MixtureLatency : Latency
 {
-    private readonly double _total = Parts.Sum(part => part.Weight);
+    private readonly (double Weight, Latency Latency)[] _parts;
+    private readonly double _total;
+
+    /// <inheritdoc cref="Latency.Mixture"/>
+    public MixtureLatency(IEnumerable<(double Weight, Latency Latency)> parts)
+    {
+        ArgumentNullException.ThrowIfNull(parts);
+        _parts = [.. parts];
+        if (_parts.Length == 0 || !Array.TrueForAll(_parts, part => part.Latency is not null && double.IsFinite(part.Weight) && part.Weight > 0))
+            throw new ArgumentException("A mixture needs at least one part, and each part a latency and a positive weight.", nameof(parts));
+        _total = _parts.Sum(part => part.Weight);
+    }
 
     internal override long Ticks(RandomStream random)
     {
         var left = random.NextDouble() * _total;
         var i = 0;
-        while (i < Parts.Length - 1 && left >= Parts[i].Weight)
-            left -= Parts[i++].Weight;
-        return Parts[i].Latency.Ticks(random);
+        while (i < _parts.Length - 1 && left >= _parts[i].Weight)
+            left -= _parts[i++].Weight;
+        return _parts[i].Latency.Ticks(random);
     }
 }
 
-internal sealed record EmpiricalLatency(TimeSpan[] Samples) : Latency
+/// <summary>The distribution that <see cref="Latency.Empirical"/> returns.</summary>
+public sealed partial record EmpiricalLatency : Latency
 {
-    internal override long Ticks(RandomStream random) => Samples[random.Next(Samples.Length)].Ticks;
+    private readonly TimeSpan[] _samples;
+
+    /// <inheritdoc cref="Latency.Empirical"/>
+    public EmpiricalLatency(IEnumerable<TimeSpan> samples)
+    {
+        ArgumentNullException.ThrowIfNull(samples);
+        _samples = [.. samples.Order()];
+        if (_samples.Length == 0)
+            throw new ArgumentException("An empirical distribution needs at least one sample.", nameof(samples));
+        Require.NotNegative(_samples[0], nameof(samples));
+    }
+
+    internal override long Ticks(RandomStream random) => _samples[random.Next(_samples.Length)].Ticks;
 }

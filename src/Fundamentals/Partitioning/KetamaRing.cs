@@ -17,21 +17,24 @@ namespace Fundamentals.Partitioning;
 /// classes KetamaNodeLocator and KetamaNodeKeyFormatter. MD5 is used here to spread keys, which it does well, not to keep
 /// secrets, which it no longer can.</para>
 /// </remarks>
-public sealed class KetamaRing : Partitioner
+public sealed partial class KetamaRing : Partitioner
 {
     private const int DigestsPerServer = 40;
     private const int PointsPerDigest = 4;
     private static readonly KetamaHash Hash = new();
 
     private readonly bool _isWeighted;
+    private readonly bool _keepsNames;
     private readonly RingPoint[] _points;
 
-    private KetamaRing(KetamaClient client, NodeRoster roster, bool isWeighted)
+    private KetamaRing(KetamaClient client, NodeRoster roster, bool isWeighted, bool keepsNames = false)
         : base(roster)
     {
         Client = client;
         _isWeighted = isWeighted;
-        Check(client, roster.Names);
+        _keepsNames = keepsNames;
+        if (!keepsNames)
+            Check(client, roster.Names);
 
         // Among 1,000 servers some three pairs of points meet. Sorted stably, the first of these servers is found there.
         var total = roster.Members.Sum(member => member.Weight);
@@ -75,16 +78,16 @@ public sealed class KetamaRing : Partitioner
 
     /// <summary>Adds a server of weight 1.</summary>
     /// <inheritdoc cref="IPartitioner.Add"/>
-    public override KetamaRing Add(string node) => new(Client, Roster.Add(node, weight: 1), _isWeighted);
+    public override KetamaRing Add(string node) => new(Client, Roster.Add(node, weight: 1), _isWeighted, _keepsNames);
 
     /// <summary>Adds a server with a weight; from then on the ring is one with weights.</summary>
     /// <param name="node">Its name, not yet among <see cref="Partitioner.Nodes"/>.</param>
     /// <param name="weight">Its share relative to the others, a positive number.</param>
     /// <exception cref="ArgumentException">The name is missing or already there, or the weight is not a positive number.</exception>
-    public KetamaRing Add(string node, double weight) => new(Client, Roster.Add(node, weight), isWeighted: true);
+    public KetamaRing Add(string node, double weight) => new(Client, Roster.Add(node, weight), isWeighted: true, _keepsNames);
 
     /// <inheritdoc cref="IPartitioner.Remove"/>
-    public override KetamaRing Remove(string node) => new(Client, Roster.Remove(node), _isWeighted);
+    public override KetamaRing Remove(string node) => new(Client, Roster.Remove(node), _isWeighted, _keepsNames);
 
     /// <summary>Counts the points, counts and names the servers.</summary>
     public override string ToString() => $"ketama ring of {Roster.Count} nodes with {_points.Length} points: {Roster}";
@@ -108,7 +111,7 @@ public sealed class KetamaRing : Partitioner
 
     private IEnumerable<RingPoint> PointsOf(NodeRoster.Member member, double total)
     {
-        var name = NameOf(Client, member.Node);
+        var name = _keepsNames ? member.Node : NameOf(Client, member.Node);
         var digests = _isWeighted || Client == KetamaClient.Libmemcached ? DigestsOf(member.Weight, total) : DigestsPerServer;
         for (var number = 0; number < digests; number++)
         {

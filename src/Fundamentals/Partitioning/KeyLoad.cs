@@ -4,7 +4,7 @@ namespace Fundamentals.Partitioning;
 /// How many of some keys each node keeps, and how uneven that is. It counts keys, not requests: a key that everyone asks
 /// for counts once.
 /// </summary>
-public sealed class KeyLoad
+public sealed partial class KeyLoad
 {
     private KeyLoad(IReadOnlyList<NodeLoad> nodes) => Nodes = nodes;
 

@@ -6,7 +6,7 @@ namespace Fundamentals.Partitioning;
 /// Which of some keys move when one partitioner takes the place of another, from where to where. It asks both
 /// partitioners about every key, so it is true of any two, and true of these keys only.
 /// </summary>
-public sealed class Movement
+public sealed partial class Movement
 {
     private Movement(IReadOnlyList<string> before, IReadOnlyList<string> after, IReadOnlyList<KeyMove> moves, IReadOnlyList<MoveCount> counts, int keyCount)
     {

@@ -6,7 +6,7 @@ namespace Fundamentals.Partitioning;
 /// </summary>
 /// <remarks>
 /// <para>It promises that neighbours are together, so that a scan from one key to another asks few nodes; and that after
-/// <see cref="Split"/> no range has more keys than asked for, however unevenly they are spread. Nodes that come take over
+/// <see cref="Split(IEnumerable{string}, int)"/> no range has more keys than asked for, however unevenly they are spread. Nodes that come take over
 /// whole ranges, and those that go hand theirs on: nothing else moves.</para>
 /// <para>It does not promise an even load by itself: it has to be told the keys, and splits follow. Keys that grow, such as
 /// times, all arrive in the last range. A single hot key cannot be split. And somebody has to keep the list of ranges, which
@@ -15,7 +15,7 @@ namespace Fundamentals.Partitioning;
 /// there a range is a tablet. Order is that of UTF-16 codes (ordinal); a store that compares UTF-8 bytes agrees except
 /// around surrogate pairs.</para>
 /// </remarks>
-public sealed class RangePartitioner : Partitioner
+public sealed partial class RangePartitioner : Partitioner
 {
     private readonly KeyRange[] _ranges;
 

@@ -5,7 +5,7 @@ namespace Fundamentals.Partitioning;
 /// partitioner it changes with everything it places, and the same key may go to another node the next time. Not safe for
 /// several threads at once.
 /// </summary>
-public abstract class RingPlacement
+public abstract partial class RingPlacement
 {
     private readonly int[] _owners;
     private readonly int[] _loads;

@@ -15,7 +15,7 @@ namespace Fundamentals.Replication;
 /// for mail and anti-entropy, and 2 for deletions); last writer wins: Johnson and Thomas, "The Maintenance of Duplicate
 /// Databases" (RFC 677, 1975).</para>
 /// </remarks>
-public sealed class AvailableReplica : Protocol, IReplica
+public sealed partial class AvailableReplica : Protocol, IReplica
 {
     private readonly AvailableOptions _options;
     private readonly Copies _copies = new();
@@ -45,7 +45,7 @@ public sealed class AvailableReplica : Protocol, IReplica
                 Reply(message, new ReadAnswer(_copies[read.Key].Value));
                 break;
             case WriteRequest write when IsNew(message):
-                Merge(write.Key, new Copy(NewStamp(), write.Value), from: Me);
+                Merge(write.Key, new StampedValue(NewStamp(), write.Value), from: Me);
                 Reply(message, new WriteAnswer());
                 break;
             case Gossip gossip:
@@ -71,7 +71,7 @@ public sealed class AvailableReplica : Protocol, IReplica
     private LamportTimestamp NewStamp() => new(_lastTime = Math.Max(Node.Now.Ticks, _lastTime + 1), Me);
 
     /// <summary>Keeps a copy if it wins, and remembers whom to tell: all but the one that it is from.</summary>
-    private void Merge(string key, Copy copy, string from)
+    private void Merge(string key, StampedValue copy, string from)
     {
         if (!_options.Wins(copy, _copies[key]))
             return;
@@ -84,13 +84,13 @@ public sealed class AvailableReplica : Protocol, IReplica
     }
 
     /// <summary>Tells another replica what it may not have yet: all of it, since a part alone could show an effect without its cause.</summary>
-    internal sealed record Gossip(IReadOnlyList<KeyValuePair<string, Copy>> Copies)
+    internal sealed partial record Gossip(IReadOnlyList<KeyValuePair<string, StampedValue>> Copies)
     {
         public override string ToString() => "gossip " + string.Join(", ", Copies.Select(copy => $"{copy.Key} = {copy.Value.Value ?? "nothing"}"));
     }
 
     /// <summary>Says which copies have arrived.</summary>
-    internal sealed record GossipAck(IReadOnlyList<KeyValuePair<string, LamportTimestamp>> Stamps)
+    internal sealed partial record GossipAck(IReadOnlyList<KeyValuePair<string, LamportTimestamp>> Stamps)
     {
         public override string ToString() => $"ack {string.Join(", ", Stamps.Select(stamp => stamp.Key))}";
     }
@@ -121,5 +121,5 @@ public sealed record AvailableOptions
     /// Gets what decides whether a copy replaces the one that is held, given the copy and then the one held. Replicas come to
     /// agree only if it is a strict total order. Default: the newer stamp wins, which is the time on the clock of the replica that took the write, in ticks of 100 ns.
     /// </summary>
-    public Func<Copy, Copy, bool> Wins { get; init => field = value ?? throw new ArgumentNullException(nameof(value)); } = (copy, held) => copy.Stamp > held.Stamp;
+    public Func<StampedValue, StampedValue, bool> Wins { get; init => field = value ?? throw new ArgumentNullException(nameof(value)); } = (copy, held) => copy.Stamp > held.Stamp;
 }

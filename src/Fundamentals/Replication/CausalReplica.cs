@@ -16,7 +16,7 @@ namespace Fundamentals.Replication;
 /// wait for causes; one order for concurrent writes, by Lamport stamps: Lloyd, Freedman, Kaminsky and Andersen, "Don't
 /// Settle for Eventual" (SOSP 2011, section 3).</para>
 /// </remarks>
-public sealed class CausalReplica : Protocol, IReplica
+public sealed partial class CausalReplica : Protocol, IReplica
 {
     private readonly CausalOptions _options;
     private readonly Copies _copies = new();
@@ -75,7 +75,7 @@ public sealed class CausalReplica : Protocol, IReplica
     private void Write(WriteRequest request)
     {
         var number = _options.StampAboveSeen ? _lastStamp + 1 : Math.Max(Node.Now.Ticks, 1);
-        var write = new CausalWrite(_shown.Next(Me), _shown, request.Key, new Copy(new LamportTimestamp(number, Me), request.Value));
+        var write = new CausalWrite(_shown.Next(Me), _shown, request.Key, new StampedValue(new LamportTimestamp(number, Me), request.Value));
         Show(write);
         foreach (var (other, writes) in _unacknowledged)
         {
@@ -111,7 +111,7 @@ public sealed class CausalReplica : Protocol, IReplica
     /// <param name="After">What the replica that took it knew: all of this comes before it.</param>
     /// <param name="Key">The key.</param>
     /// <param name="Copy">The value, with the stamp by which the last writer wins.</param>
-    public sealed record CausalWrite(Dot Dot, VersionVector After, string Key, Copy Copy)
+    public sealed partial record CausalWrite(Dot Dot, VersionVector After, string Key, StampedValue Copy)
     {
         /// <summary>Writes it as a picture shows it.</summary>
         public override string ToString() => $"{Key} = {Copy.Value ?? "nothing"}, after {After}";
@@ -119,14 +119,14 @@ public sealed class CausalReplica : Protocol, IReplica
 
     /// <summary>A replica sends writes of its own clients to another. It answers <see cref="CausalReceived"/>.</summary>
     /// <param name="Writes">The writes, oldest first.</param>
-    public sealed record CausalWrites(IReadOnlyList<CausalWrite> Writes)
+    public sealed partial record CausalWrites(IReadOnlyList<CausalWrite> Writes)
     {
         /// <summary>Writes it as a picture shows it.</summary>
         public override string ToString() => string.Join("; ", Writes);
     }
 
     /// <summary>So many of the other's writes, from its first on, are here and shown.</summary>
-    internal sealed record CausalReceived(long Count)
+    internal sealed partial record CausalReceived(long Count)
     {
         public override string ToString() => $"ack {Count}";
     }

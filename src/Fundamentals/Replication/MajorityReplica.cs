@@ -15,7 +15,7 @@ namespace Fundamentals.Replication;
 /// writer; for several, who first ask for the stamps, Lynch and Shvartsman, "Robust Emulation of Shared Memory Using Dynamic
 /// Quorum-Acknowledged Broadcasts" (FTCS 1997).</para>
 /// </remarks>
-public sealed class MajorityReplica : Protocol, IReplica
+public sealed partial class MajorityReplica : Protocol, IReplica
 {
     private readonly MajorityOptions _options;
     private readonly int _replicas;
@@ -81,10 +81,10 @@ public sealed class MajorityReplica : Protocol, IReplica
         else
             StoreAbove([_copies[key]]);
 
-        void StoreAbove(IReadOnlyList<Copy> held)
+        void StoreAbove(IReadOnlyList<StampedValue> held)
         {
             var stamp = new LamportTimestamp(held.Max(copy => copy.Stamp).Counter + 1, Me);
-            StoreAtMajority(request, key, new Copy(stamp, value), () => Reply(request, new WriteAnswer()));
+            StoreAtMajority(request, key, new StampedValue(stamp, value), () => Reply(request, new WriteAnswer()));
         }
     }
 
@@ -92,7 +92,7 @@ public sealed class MajorityReplica : Protocol, IReplica
     /// Hands over the copies of a majority. Its own is read last, when the others have answered: what this replica has
     /// stamped meanwhile for another client is in it, so that no two writes get the same stamp.
     /// </summary>
-    private void AskMajority(Message request, string key, Action<IReadOnlyList<Copy>> then) => Collect<QueryResponse>(
+    private void AskMajority(Message request, string key, Action<IReadOnlyList<StampedValue>> then) => Collect<QueryResponse>(
         Peers,
         new Query(key),
         enough: _needed - 1,
@@ -102,7 +102,7 @@ public sealed class MajorityReplica : Protocol, IReplica
         otherwise: answers => Refuse(request, answers, hadNoEffect: true));
 
     /// <summary>Stores a copy here at once, and at a majority. If that fails, a write is in doubt: it may be found, and stored, by a later read.</summary>
-    private void StoreAtMajority(Message request, string key, Copy copy, Action then)
+    private void StoreAtMajority(Message request, string key, StampedValue copy, Action then)
     {
         _copies.Keep(key, copy);
         Collect<StoreAck>(
@@ -121,21 +121,21 @@ public sealed class MajorityReplica : Protocol, IReplica
         Reply(request, new Refusal($"{Me} reached {answers + 1} of {_replicas} replicas within {_options.Timeout.TotalMilliseconds} ms, and {needed} is {_needed}", hadNoEffect));
     }
 
-    private static string Show(Copy copy) => $"{copy.Value ?? "nothing"} ({(copy.Stamp == default ? "never written" : $"v{copy.Stamp.Counter} {copy.Stamp.Node}")})";
+    private static string Show(StampedValue copy) => $"{copy.Value ?? "nothing"} ({(copy.Stamp == default ? "never written" : $"v{copy.Stamp.Counter} {copy.Stamp.Node}")})";
 
     /// <summary>Asks another replica for its copy of a key. It answers <see cref="QueryResponse"/>.</summary>
-    internal sealed record Query(string Key)
+    internal sealed partial record Query(string Key)
     {
         public override string ToString() => $"query {Key}";
     }
 
-    internal sealed record QueryResponse(Copy Copy)
+    internal sealed partial record QueryResponse(StampedValue Copy)
     {
         public override string ToString() => Show(Copy);
     }
 
     /// <summary>Tells another replica to store a copy, unless it has a newer one. It answers <see cref="StoreAck"/>.</summary>
-    internal sealed record Store(string Key, Copy Copy) : ILabeled
+    internal sealed partial record Store(string Key, StampedValue Copy) : ILabeled
     {
         public string Label => $"store {Key} = {Copy.Value ?? "nothing"} (v{Copy.Stamp.Counter})";
 
@@ -143,14 +143,14 @@ public sealed class MajorityReplica : Protocol, IReplica
     }
 
     /// <summary>The replica holds this copy, or a newer one.</summary>
-    internal sealed record StoreAck
+    internal sealed partial record StoreAck
     {
         public override string ToString() => "ack";
     }
 }
 
 /// <summary>The knobs of <see cref="MajorityReplica"/>. Without the last three it keeps its promise; they are there to be taken out and missed.</summary>
-public sealed record MajorityOptions
+public sealed partial record MajorityOptions
 {
     /// <summary>
     /// Gets how long a replica waits for a majority, in each of the two rounds of a request; positive. Default: 300 ms, so

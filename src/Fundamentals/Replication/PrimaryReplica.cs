@@ -17,7 +17,7 @@ namespace Fundamentals.Replication;
 /// backups; Attiya and Welch, "Sequential Consistency versus Linearizability" (ACM TOCS 12(2), 1994), the algorithm with fast
 /// reads, for reads that are answered at once and writes that wait for their own delivery.</para>
 /// </remarks>
-public sealed class PrimaryReplica : Protocol, IReplica
+public sealed partial class PrimaryReplica : Protocol, IReplica
 {
     /// <summary>A new primary has to be heard of even if its log is empty.</summary>
     private const long NotHeardOf = -1;
@@ -207,32 +207,32 @@ public sealed class PrimaryReplica : Protocol, IReplica
     /// <param name="Position">Its place in the log, from 1.</param>
     /// <param name="Key">The key.</param>
     /// <param name="Value">The value; null deletes the key.</param>
-    public sealed record LogEntry(long Position, string Key, string? Value)
+    public sealed partial record LogEntry(long Position, string Key, string? Value)
     {
         /// <summary>Writes it as a picture shows it.</summary>
         public override string ToString() => $"{Position}: {Key} = {Value ?? "nothing"}";
     }
 
     /// <summary>The primary sends a follower a part of its log, by position and without a gap. It answers <see cref="LogReceived"/>.</summary>
-    internal sealed record LogPart(IReadOnlyList<LogEntry> Entries, long Term)
+    internal sealed partial record LogPart(IReadOnlyList<LogEntry> Entries, long Term)
     {
         public override string ToString() => string.Join(", ", Entries);
     }
 
     /// <summary>A follower has all entries up to this.</summary>
-    internal sealed record LogReceived(long Position, long Term)
+    internal sealed partial record LogReceived(long Position, long Term)
     {
         public override string ToString() => $"ack (position {Position})";
     }
 
     /// <summary>A follower passes a client's write on to the primary. It answers <see cref="WriteLogged"/>.</summary>
-    internal sealed record PassedWrite(string Key, string? Value)
+    internal sealed partial record PassedWrite(string Key, string? Value)
     {
         public override string ToString() => $"write {Key} = {Value ?? "nothing"}";
     }
 
     /// <summary>The write is in the log, and as many followers have it as must.</summary>
-    internal sealed record WriteLogged(long Position)
+    internal sealed partial record WriteLogged(long Position)
     {
         public override string ToString() => $"committed (position {Position})";
     }

@@ -4,7 +4,7 @@ namespace Fundamentals.Replication;
 /// A key-value store of several replicas, each a node of a simulation, whatever protocol they speak. Its clients' requests
 /// and answers are recorded, for a checker to judge.
 /// </summary>
-public sealed class ReplicatedStore
+public sealed partial class ReplicatedStore
 {
     private readonly Simulation _simulation;
     private readonly HistoryRecorder _recorder;

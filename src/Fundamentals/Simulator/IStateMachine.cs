@@ -26,7 +26,7 @@ public interface IStateMachine
 }
 
 /// <summary>What a state machine can do to the world.</summary>
-public interface INode
+public partial interface INode
 {
     /// <summary>Gets the node's name.</summary>
     string Name { get; }
@@ -41,10 +41,10 @@ public interface INode
     /// <param name="to">The name of a node or client.</param>
     /// <param name="body">What it says.</param>
     /// <param name="request">The number of the request that it asks, from <see cref="NewRequest"/>; 0 for a message that asks nothing. What is given with <see cref="Reply"/> has the same number.</param>
-    void Send(string to, object body, long request = 0);
+    void Send(string to, object body, long request = 0) => SendWithFormerMembers(to, body, request);
 
     /// <summary>Gets a number for a request, which no other has.</summary>
-    long NewRequest();
+    long NewRequest() => RandomRequestNumber();
 
     /// <summary>Answers a message; a client's call ends with the first answer.</summary>
     /// <param name="request">The message to answer.</param>

@@ -33,7 +33,7 @@ public abstract class Protocol(Peers peers) : IStateMachine
 
     void IStateMachine.Start(INode node)
     {
-        _node = node;
+        _node = Peers.BindTo(node);
         _rounds.Clear();
         _waits.Clear();
         foreach (var duty in _duties)
@@ -45,8 +45,8 @@ public abstract class Protocol(Peers peers) : IStateMachine
     void IStateMachine.Receive(INode node, Message message)
     {
         ArgumentNullException.ThrowIfNull(message);
-        _node = node;
-        Take(message);
+        _node = Peers.BindTo(node);
+        Take(ReplicaMessage.Upgrade(message));
         Settle();
     }
 
@@ -148,7 +148,7 @@ public abstract class Protocol(Peers peers) : IStateMachine
         if (to == Me)
             Take(new Message(0, Me, Me, body, request));
         else
-            Node.Send(to, body, request);
+            Node.Send(to, ReplicaMessage.WithNumber(body, request), request);
     }
 
     /// <summary>Answers a message, of a client or of another node.</summary>
@@ -283,11 +283,11 @@ public abstract class Protocol(Peers peers) : IStateMachine
 /// <summary>The nodes that speak a protocol with each other, as one of them sees them: the names of the others, and its own.</summary>
 /// <param name="me">Its own name.</param>
 /// <param name="others">The names of the others.</param>
-public sealed class Peers(string me, IList<string> others) : ReadOnlyCollection<string>(others)
+public sealed partial class Peers(string me, IList<string> others) : ReadOnlyCollection<string>(others)
 {
     /// <summary>Gets what a node is given that has no others to speak with, only whoever asks it, or whom it asks.</summary>
     public static Peers None { get; } = new("", []);
 
     /// <summary>Gets the node's own name.</summary>
-    public string Me { get; } = me ?? throw new ArgumentNullException(nameof(me));
+    public string Me { get; private set; } = me ?? throw new ArgumentNullException(nameof(me));
 }

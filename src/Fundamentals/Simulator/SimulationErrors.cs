@@ -3,14 +3,14 @@ namespace Fundamentals.Simulator;
 /// <summary>A simulation cannot go on. The message says why, and how to run the very same one again.</summary>
 /// <param name="message">What is wrong and what to do.</param>
 /// <param name="inner">What caused it, if another error did.</param>
-public class SimulationException(string message, Exception? inner = null) : Exception(message, inner);
+public partial class SimulationException(string message, Exception? inner = null) : Exception(message, inner);
 
 /// <summary>
 /// Code of a client has left the simulation's thread, or waits for something that the simulation does not know; or code of
 /// anybody blocks that thread. The message says how, and what to write instead; it names the usual causes where the runtime
 /// does not let one see: behind Task.WhenAll, which forgets the tasks it was given, and behind awaiters of one's own.
 /// </summary>
-public sealed class LeftSimulationException : SimulationException
+public sealed partial class LeftSimulationException : SimulationException
 {
     internal const string UsualCauses =
         "The usual causes: Task.Run, Task.Yield, Task.Delay with a token or without the simulation as TimeProvider, Task.WhenEach, "
@@ -40,4 +40,4 @@ public sealed class LeftSimulationException : SimulationException
 /// </summary>
 /// <param name="message">Who waits for what.</param>
 /// <param name="inner">What caused it, if another error did.</param>
-public sealed class DeadlockException(string message, Exception? inner = null) : SimulationException(message, inner);
+public sealed partial class DeadlockException(string message, Exception? inner = null) : SimulationException(message, inner);

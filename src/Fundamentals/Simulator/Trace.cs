@@ -106,7 +106,7 @@ public sealed class Trace
         return hash.GetCurrentHashAsUInt64().ToString("x16", CultureInfo.InvariantCulture);
     }
 
-    /// <summary>Writes the first events, one a line; <see cref="TraceTable.ToText"/> writes all.</summary>
+    /// <summary>Writes the first events, one a line; <see cref="TraceTable.ToText(Trace, int)"/> writes all.</summary>
     public override string ToString() => this.ToText(TraceTable.FewLines);
 
     /// <summary>Gets the event during which the current code runs, or 0.</summary>

@@ -3,7 +3,7 @@ using System.Text;
 namespace Fundamentals.Tracing;
 
 /// <summary>Writes a trace for people.</summary>
-public static class TraceTable
+public static partial class TraceTable
 {
     internal const int FewLines = 100;
 

@@ -3,7 +3,7 @@ using System.Text;
 namespace Fundamentals.Histories;
 
 /// <summary>Reads and writes histories as text.</summary>
-public static class HistoryText
+public static partial class HistoryText
 {
     private const string Expected = "A history is JSON lines, {\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}, or Jepsen's history.edn or history.txt.";
 

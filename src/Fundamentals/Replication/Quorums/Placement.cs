@@ -4,19 +4,14 @@ namespace Fundamentals.Replication;
 /// Which nodes own a key, and who stands in for them: the preference list of DeCandia et al., "Dynamo" (SOSP 2007), section
 /// 4.3. Every node works it out for itself from the names of all, and all come to the same. Nodes do not come and go.
 /// </summary>
-internal sealed class Placement
+internal sealed class Placement(IEnumerable<string> nodes, QuorumOptions options)
 {
-    private readonly IReadOnlyList<string> _nodes;
-    private readonly ConsistentHashRing? _ring;
-    private readonly int _replicas;
+    private readonly int _replicas = options.ReplicationFactor;
     private readonly Dictionary<string, IReadOnlyList<string>> _lists = new(StringComparer.Ordinal);
 
-    public Placement(IEnumerable<string> nodes, QuorumOptions options)
-    {
-        _nodes = [.. nodes.Order(StringComparer.Ordinal)];
-        _replicas = options.ReplicationFactor;
-        _ring = _nodes.Count > options.ReplicationFactor ? ConsistentHashRing.Of(_nodes, options.Ring) : null;
-    }
+    private IReadOnlyList<string> Nodes => field ??= [.. nodes.Order(StringComparer.Ordinal)];
+
+    private ConsistentHashRing Ring => field ??= ConsistentHashRing.Of(Nodes, options.Ring);
 
     /// <summary>The N nodes that keep a key.</summary>
     public IReadOnlyList<string> OwnersOf(string key) => [.. ListOf(key).Take(_replicas)];
@@ -28,10 +23,10 @@ internal sealed class Placement
 
     private IReadOnlyList<string> ListOf(string key)
     {
-        if (_ring is null)
-            return _nodes;
+        if (Nodes.Count <= _replicas)
+            return Nodes;
         if (!_lists.TryGetValue(key, out var list))
-            _lists.Add(key, list = _ring.PreferenceList(key, _nodes.Count));
+            _lists.Add(key, list = Ring.PreferenceList(key, Nodes.Count));
         return list;
     }
 }

@@ -80,7 +80,7 @@ public static class QuorumClient
 /// </summary>
 /// <param name="Key">The key.</param>
 /// <param name="Reads">How many owners must answer, from 1 to N; null for the store's own R.</param>
-internal sealed record QuorumRead(string Key, int? Reads = null)
+public sealed partial record QuorumRead(string Key, int? Reads = null)
 {
     /// <summary>Writes it as a picture shows it.</summary>
     public override string ToString() => Reads is null ? $"read {Key}" : $"read {Key}, R = {Reads}";
@@ -91,7 +91,7 @@ internal sealed record QuorumRead(string Key, int? Reads = null)
 /// <param name="Value">The value; null deletes the key.</param>
 /// <param name="Writes">How many owners must store it, from 1 to N; null for the store's own W.</param>
 /// <param name="Seen">What the client has read, and overwrites; null for nothing. Only <see cref="ConflictRule.Siblings"/> heeds it.</param>
-internal sealed record QuorumWrite(string Key, string? Value, int? Writes = null, VersionVector? Seen = null)
+public sealed partial record QuorumWrite(string Key, string? Value, int? Writes = null, VersionVector? Seen = null)
 {
     /// <summary>Writes it as a picture shows it.</summary>
     public override string ToString() => (Value is null ? $"delete {Key}" : $"write {Key} = {Value}") + (Writes is null ? "" : $", W = {Writes}");

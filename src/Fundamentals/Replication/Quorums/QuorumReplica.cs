@@ -13,7 +13,7 @@ namespace Fundamentals.Replication;
 /// <para>Not promised: that R + W &gt; N is linearizable by itself; that a write which was refused has not been done; and
 /// anything but convergence to nodes that lose their memory, for what W nodes have stored fewer may then know.</para>
 /// </remarks>
-public sealed class QuorumReplica : Protocol, IReplica
+public sealed partial class QuorumReplica : Protocol, IReplica
 {
     private readonly Placement _placement;
     private readonly CopyStore _copies;
@@ -31,7 +31,7 @@ public sealed class QuorumReplica : Protocol, IReplica
         : base(peers)
     {
         options = QuorumOptions.Checked(options ?? new QuorumOptions(), Peers.Count + 1);
-        _placement = new Placement([Me, .. Peers], options);
+        _placement = new Placement(Peers.IncludingMe(), options);
         _copies = new CopyStore(this, options);
         _maker = VersionMaker.Of(options.ConflictResolution);
         _handoff = new HintedHandoff(this, options);
@@ -123,7 +123,7 @@ public sealed class QuorumReplica : Protocol, IReplica
     /// <param name="Owner">The owner.</param>
     /// <param name="Key">The key.</param>
     /// <param name="Version">The version.</param>
-    public sealed record Hint(string Owner, string Key, Versioned Version)
+    public sealed partial record Hint(string Owner, string Key, Versioned Version)
     {
         /// <summary>Writes it as a picture shows it.</summary>
         public override string ToString() => $"{Key} = {Version.Text ?? "nothing"}, hint for {Owner}";
@@ -136,7 +136,7 @@ public sealed class QuorumReplica : Protocol, IReplica
     /// <param name="Key">The key.</param>
     /// <param name="Version">The version.</param>
     /// <param name="StandInFor">The owner that the receiver stands in for, and hands it over to; null if it is an owner itself.</param>
-    public sealed record StoreCopy(string Key, Versioned Version, string? StandInFor = null)
+    public sealed partial record StoreCopy(string Key, Versioned Version, string? StandInFor = null)
     {
         /// <summary>Writes it as a picture shows it.</summary>
         public override string ToString() => $"{Key} = {Version.Text ?? "nothing"}" + (StandInFor is null ? "" : $", hint for {StandInFor}");

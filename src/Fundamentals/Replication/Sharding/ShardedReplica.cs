@@ -201,7 +201,7 @@ public sealed partial class ShardedReplica : Protocol, IReplica
                 Own(part, arrival);
         }
 
-        Reply(message, new PartAck(part.Number));
+        Reply(message, new PartAck(part.Number) { Shard = part.Shard, Epoch = part.Epoch });
     }
 
     private void Own(ShardPart last, Arrival arrival)
@@ -229,7 +229,7 @@ public sealed partial class ShardedReplica : Protocol, IReplica
     /// <param name="Entry">The node at which it came in.</param>
     /// <param name="Request">A <see cref="ReadRequest"/>, <see cref="WriteRequest"/> or <see cref="MoveShard"/>.</param>
     /// <param name="Epoch">In this epoch whoever gets it is the owner, as far as the sender knows. It grows with every hop; 0 before the first.</param>
-    internal sealed record ForwardedRequest(string Entry, object Request, long Epoch) : ILabeled
+    internal sealed partial record ForwardedRequest(string Entry, object Request, long Epoch) : ILabeled
     {
         public string Label => $"forward (epoch {Epoch})";
 
@@ -241,7 +241,7 @@ public sealed partial class ShardedReplica : Protocol, IReplica
     /// <param name="Shard">The name of the shard.</param>
     /// <param name="Owner">Who has it.</param>
     /// <param name="Epoch">In which epoch.</param>
-    internal sealed record ForwardedResponse(object Answer, string Shard, string Owner, long Epoch)
+    internal sealed partial record ForwardedResponse(object Answer, string Shard, string Owner, long Epoch)
     {
         public override string ToString() => $"{Answer}";
     }
@@ -255,7 +255,7 @@ public sealed partial class ShardedReplica : Protocol, IReplica
     /// <param name="Number">From 1, without a gap.</param>
     /// <param name="Entries">Keys and their values, null for one that was deleted.</param>
     /// <param name="IsLast">Whether it is the token.</param>
-    public sealed record ShardPart(string Shard, long Epoch, int Number, IReadOnlyList<KeyValuePair<string, string?>> Entries, bool IsLast)
+    public sealed partial record ShardPart(string Shard, long Epoch, int Number, IReadOnlyList<KeyValuePair<string, string?>> Entries, bool IsLast)
         : ILabeled
     {
         string ILabeled.Label => IsLast ? $"part {Number} + token" : $"part {Number}";
@@ -269,7 +269,7 @@ public sealed partial class ShardedReplica : Protocol, IReplica
     }
 
     /// <summary>Answers <see cref="ShardPart"/>.</summary>
-    internal sealed record PartAck(int Number)
+    internal sealed partial record PartAck(int Number)
     {
         public override string ToString() => $"ack part {Number}";
     }
