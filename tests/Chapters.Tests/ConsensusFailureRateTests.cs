@@ -6,8 +6,8 @@ namespace Chapters.Tests;
 
 /// <summary>Chapter 07 quotes failure counts over 1,000 seeds, which take too long for its cells to compute.</summary>
 [Trait("Runs", "InFull")]
-[Collection(Release.Collection)]
-public sealed class ConsensusFailureRateTests(Release release)
+[Collection(Release4e19bcd.Collection)]
+public sealed class ConsensusFailureRateTests(Release4e19bcd release)
 {
     private const string CountFailures = """
         string.Join(" ", new[]

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Fundamentals.Cli.Verifying;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 
@@ -17,6 +18,14 @@ internal static partial class CellResults
         StreamOutput stream => Of(stream.Text),
         _ => output.ToString(),
     }));
+
+    /// <summary>Describes each cell whose results changed, by cell id. Cells that measure the machine are left out.</summary>
+    public static Dictionary<string, string> Differences(NotebookDocument released, NotebookDocument executed) =>
+        released.Cells.Zip(executed.Cells)
+            .Where(pair => !pair.First.HasTag(OutputComparison.MeasuresTag))
+            .Select(pair => (pair.First.Id, Before: Of(pair.First), After: Of(pair.Second)))
+            .Where(cell => cell.Before != cell.After)
+            .ToDictionary(cell => cell.Id!, cell => $"{cell.Id}:\n{TextDifference.Excerpts(cell.Before, cell.After)}");
 
     private static string Of(MimeBundle bundle) =>
         bundle.Data.TryGetValue(MimeBundle.Plotly, out var figure) ? Coordinates(figure) : Of(bundle.Text ?? "");

@@ -1,24 +1,23 @@
 using System.Text.RegularExpressions;
-using Fundamentals.Cli.Verifying;
 using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests.Compatibility;
 
 /// <summary>Notebooks and answers written against a release keep working.</summary>
-[Collection(Release.Collection)]
-public sealed partial class ReleasedNotebookTests(Release release)
+[Collection(Release4e19bcd.Collection)]
+public sealed partial class ReleasedNotebookTests(Release4e19bcd release)
 {
     [Theory]
-    [MemberData(nameof(Release.Chapters), MemberType = typeof(Release))]
+    [MemberData(nameof(Release4e19bcd.Chapters), MemberType = typeof(Release4e19bcd))]
     public Task Chapter_OnCurrentLibraries_GivesTheSameResults(string chapter) => AssertSameResultsAsync(chapter);
 
     [Theory]
-    [MemberData(nameof(Release.Chapters), MemberType = typeof(Release))]
+    [MemberData(nameof(Release4e19bcd.Chapters), MemberType = typeof(Release4e19bcd))]
     public Task Solutions_OnCurrentLibraries_GiveTheSameResults(string chapter) =>
         AssertSameResultsAsync($"solutions/{chapter}");
 
     [Theory]
-    [MemberData(nameof(Release.Chapters), MemberType = typeof(Release))]
+    [MemberData(nameof(Release4e19bcd.Chapters), MemberType = typeof(Release4e19bcd))]
     public async Task SavedAnswers_InTheCurrentChapter_CompileAndPass(string chapter)
     {
         var stubs = release.Load(chapter).Cells.Where(cell => cell.HasTag("exercise")).ToDictionary(cell => cell.Id!);
@@ -56,13 +55,8 @@ public sealed partial class ReleasedNotebookTests(Release release)
 
         var executed = await release.RunAsync(released);
 
-        var differences = released.Cells.Zip(executed.Cells)
-            .Where(pair => !pair.First.HasTag(OutputComparison.MeasuresTag))
-            .Select(pair => (pair.First.Id, Before: CellResults.Of(pair.First), After: CellResults.Of(pair.Second)))
-            .Where(cell => cell.Before != cell.After)
-            .Select(cell => $"{cell.Id}:\n{TextDifference.Excerpts(cell.Before, cell.After)}")
-            .ToList();
-        Assert.True(differences.Count == 0, string.Join('\n', differences));
+        var differences = CellResults.Differences(released, executed);
+        Assert.True(differences.Count == 0, string.Join('\n', differences.Values));
     }
 
     // A solution can span several cells, whose ids share a prefix: ex3-store, ex3-check.

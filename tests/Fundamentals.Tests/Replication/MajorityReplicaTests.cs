@@ -4,6 +4,7 @@ using Fundamentals.Replication;
 using Fundamentals.Simulator;
 using Fundamentals.Tracing;
 using static Fundamentals.Replication.MajorityReplica;
+using Store = Fundamentals.Replication.MajorityReplica.Store;
 
 namespace Fundamentals.Tests.Replication;
 

@@ -4,6 +4,9 @@ using Fundamentals.Replication;
 using Fundamentals.Simulator;
 using Fundamentals.Tracing;
 using static Fundamentals.Replication.PrimaryReplica;
+using LogPart = Fundamentals.Replication.PrimaryReplica.LogPart;
+using PassedWrite = Fundamentals.Replication.PrimaryReplica.PassedWrite;
+using WriteLogged = Fundamentals.Replication.PrimaryReplica.WriteLogged;
 
 namespace Fundamentals.Tests.Replication;
 

@@ -5,29 +5,12 @@ namespace Fundamentals.Replication;
 
 #pragma warning disable CS1591 // The current messages document these properties.
 
-/// <summary>The former name of <see cref="PrimaryReplica.LogEntry"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public record LogEntry(long Position, string Key, string? Value) : ReplicaMessage
-{
-    private protected LogEntry() : this(0, null!, null) { }
-
-    public virtual long Position { get; init; } = Position;
-
-    public virtual string Key { get; init; } = Key;
-
-    public virtual string? Value { get; init; } = Value;
-
-    public override string ToString() => ToCurrent().ToString();
-
-    private protected override ReplicaMessage ToCurrent() => new PrimaryReplica.LogEntry(Position, Key, Value);
-}
-
 /// <summary>The former name of <see cref="PrimaryReplica.LogPart"/>.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public record LogPart(IReadOnlyList<PrimaryReplica.LogEntry> Entries) : ReplicaMessage
 {
     [OverloadResolutionPriority(-1)]
-    public LogPart(IReadOnlyList<LogEntry> Entries)
+    public LogPart(IReadOnlyList<PrimaryBackup.LogEntry> Entries)
         : this([.. Entries.Select(entry => new PrimaryReplica.LogEntry(entry.Position, entry.Key, entry.Value))])
     {
     }
@@ -90,7 +73,7 @@ public record WriteLogged(long Number, long Position) : ReplicaMessage(Number)
 
 public sealed partial class PrimaryReplica
 {
-    public sealed partial record LogEntry : Replication.LogEntry
+    public sealed partial record LogEntry : PrimaryBackup.LogEntry
     {
         public override long Position { get; init; } = Position;
         public override string Key { get; init; } = Key;

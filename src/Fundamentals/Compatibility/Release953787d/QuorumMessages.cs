@@ -51,31 +51,14 @@ public sealed partial record StoredAnswer
     public void Deconstruct(out ulong Round) => Round = this.Round;
 }
 
-/// <summary>The former name of <see cref="QuorumReplica.StoreCopy"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public record StoreCopy(ulong Round, string Key, Versioned Version, string? StandInFor = null)
-    : ReplicaMessage((long)Round)
-{
-    private protected StoreCopy() : this(0, null!, null!, null) { }
-
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public ulong Round { get => (ulong)RequestNumber; init => RequestNumber = (long)value; }
-
-    public virtual string Key { get; init; } = Key;
-
-    public virtual Versioned Version { get; init; } = Version;
-
-    public virtual string? StandInFor { get; init; } = StandInFor;
-
-    public override string ToString() => ToCurrent().ToString();
-
-    private protected override ReplicaMessage ToCurrent() => new QuorumReplica.StoreCopy(Key, Version, StandInFor);
-}
-
 public sealed partial class QuorumReplica
 {
-    public sealed partial record StoreCopy : Replication.StoreCopy
+    public sealed partial record StoreCopy : Quorums.StoreCopy
     {
+        [EditorBrowsable(EditorBrowsableState.Never)]
+        public StoreCopy(ulong Round, string Key, Versioned Version, string? StandInFor = null)
+            : this(Key, Version, StandInFor) => this.Round = Round;
+
         public override string Key { get; init; } = Key;
         public override Versioned Version { get; init; } = Version;
         public override string? StandInFor { get; init; } = StandInFor;

@@ -48,30 +48,6 @@ public record PassedAnswer(long Number, object Answer, string Shard, string Owne
         new ShardedReplica.ForwardedResponse(Answer, Shard, Owner, Epoch);
 }
 
-/// <summary>The former name of <see cref="ShardedReplica.ShardPart"/>.</summary>
-[EditorBrowsable(EditorBrowsableState.Never)]
-public record ShardPart(
-    string Shard, long Epoch, int Number, IReadOnlyList<KeyValuePair<string, string?>> Entries, bool IsLast)
-    : ReplicaMessage
-{
-    private protected ShardPart() : this(null!, 0, 0, null!, false) { }
-
-    public virtual string Shard { get; init; } = Shard;
-
-    public virtual long Epoch { get; init; } = Epoch;
-
-    public virtual int Number { get; init; } = Number;
-
-    public virtual IReadOnlyList<KeyValuePair<string, string?>> Entries { get; init; } = Entries;
-
-    public virtual bool IsLast { get; init; } = IsLast;
-
-    public override string ToString() => ToCurrent().ToString();
-
-    private protected override ReplicaMessage ToCurrent() =>
-        new ShardedReplica.ShardPart(Shard, Epoch, Number, Entries, IsLast);
-}
-
 /// <summary>The former name of <see cref="ShardedReplica.PartAck"/>.</summary>
 [EditorBrowsable(EditorBrowsableState.Never)]
 public record PartReceived(string Shard, long Epoch, int Number) : ReplicaMessage
@@ -102,7 +78,7 @@ public sealed partial class ShardedReplica
         public override long Epoch { get; init; } = Epoch;
     }
 
-    public sealed partial record ShardPart : Replication.ShardPart
+    public sealed partial record ShardPart : Sharding.ShardPart
     {
         public override string Shard { get; init; } = Shard;
         public override long Epoch { get; init; } = Epoch;
