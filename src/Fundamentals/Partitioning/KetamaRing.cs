@@ -24,7 +24,7 @@ public sealed partial class KetamaRing : Partitioner
     private static readonly KetamaHash Hash = new();
 
     private readonly bool _isWeighted;
-    private readonly bool _keepsNames;
+    private readonly bool _keepsNames; // Set only by the former overloads that take no client.
     private readonly RingPoint[] _points;
 
     private KetamaRing(KetamaClient client, NodeRoster roster, bool isWeighted, bool keepsNames = false)

@@ -16,7 +16,8 @@ public sealed class FormerChartNamesTests
     [Fact]
     public void OperationTimeline_WithMostOperations_DrawsThatMany()
     {
-        var history = History.Of([.. Enumerable.Range(0, 5).Select(i => Operation.Write("ann", "x", i, 2 * i, (2 * i) + 1))]);
+        var writes = Enumerable.Range(0, 5).Select(i => Operation.Write("ann", "x", i, 2 * i, (2 * i) + 1));
+        var history = History.Of([.. writes]);
 
         var former = OperationTimeline.Of(history, title: "Writes", mostOperations: 2).Json;
 

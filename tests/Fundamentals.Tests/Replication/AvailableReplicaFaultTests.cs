@@ -4,7 +4,6 @@ using Fundamentals.Networking;
 using Fundamentals.Replication;
 using Fundamentals.Simulator;
 using Fundamentals.Tracing;
-using static Fundamentals.Replication.AvailableReplica;
 using Gossip = Fundamentals.Replication.AvailableReplica.Gossip;
 
 namespace Fundamentals.Tests.Replication;

@@ -5,8 +5,7 @@ namespace Fundamentals.Notebooks.Display;
 public static partial class DisplayExtensions
 {
     /// <summary>Shows a value in the given MIME types.</summary>
-    /// <remarks>As an array parameter, this would be ambiguous with the formatting library's extension.</remarks>
+    /// <remarks>It's generic so that it wins over the formatting library's extension, which takes an object.</remarks>
     [EditorBrowsable(EditorBrowsableState.Never)]
-    public static DisplayHandle Display(this object? value, IEnumerable<string> mimeTypes) =>
-        CellDisplay.display(value, [.. mimeTypes]);
+    public static DisplayHandle Display<T>(this T value, string[] mimeTypes) => CellDisplay.display(value, mimeTypes);
 }

@@ -1,4 +1,5 @@
 using System.ComponentModel;
+using System.Diagnostics.CodeAnalysis;
 
 namespace Fundamentals.Networking;
 
@@ -7,6 +8,7 @@ namespace Fundamentals.Networking;
 /// They are extensions because an overload can't differ only in a parameter name, and a record prints every property.
 /// </remarks>
 [EditorBrowsable(EditorBrowsableState.Never)]
+[SuppressMessage("Naming", "CA1708", Justification = "The analyzer takes the extension blocks for clashing names.")]
 public static class FormerLatencyNames
 {
     extension(Latency)

@@ -28,6 +28,17 @@ public sealed class FormerMessageTests
     }
 
     [Fact]
+    public void Wins_WrappingAFunctionOfCopies_DecidesTheMerge()
+    {
+        static bool IsEven(Copy copy) => copy.Stamp.Number % 2 == 0;
+        var replica = new AvailableReplica(["peer"], new AvailableOptions { Wins = (copy, _) => IsEven(copy) });
+
+        Exchange(replica, new Gossip([new("odd", One), new("even", One with { Stamp = new Stamp(6, "peer") })]));
+
+        Assert.Equal(["even"], replica.Contents.Keys);
+    }
+
+    [Fact]
     public void MajorityRequests_CreatedByOldCode_AreAnsweredInTheirRound()
     {
         var responses = Exchange(new MajorityReplica(["peer"]), new Store(7, "x", One), new Ask(8, "x"));
@@ -100,9 +111,10 @@ public sealed class FormerMessageTests
     [Fact]
     public void Equals_OfACurrentMessage_IgnoresTheRequestNumber()
     {
-        var message = new QuorumReplica.StoreCopy("x", Version);
+        var message = new QuorumReplica.StoreCopy(Round: 3, "x", Version);
 
-        Assert.Equal(message, message with { Round = 3 });
+        Assert.Equal(3UL, message.Round);
+        Assert.Equal(new QuorumReplica.StoreCopy("x", Version), message);
         Assert.NotEqual(message, message with { Key = "y" });
     }
 

@@ -33,8 +33,9 @@ public sealed class FormerNetworkingTests
     {
         Func<Latency>[] invalid =
         [
-            () => new ConstantLatency(-Short), () => new UniformLatency(Long, Short), () => new ExponentialLatency(-Short),
-            () => new NormalLatency(Short, -Short), () => new LogNormalLatency(Short, -1), () => new ParetoLatency(Short, 0),
+            () => new ConstantLatency(-Short), () => new UniformLatency(Long, Short),
+            () => new ExponentialLatency(-Short), () => new NormalLatency(Short, -Short),
+            () => new LogNormalLatency(Short, -1), () => new ParetoLatency(Short, 0),
         ];
 
         Assert.All(invalid, create => Assert.Throws<ArgumentOutOfRangeException>(create));
@@ -46,11 +47,13 @@ public sealed class FormerNetworkingTests
         Predicate<Message> notFirst = message => message.Id > 0;
         var former = new Injector
         {
-            From = "a", To = "b", Where = notFirst, Loss = 0.1, Corruption = 0.2, Duplication = 0.3, Delay = 0.4, Extra = Long,
+            From = "a", To = "b", Where = notFirst,
+            Loss = 0.1, Corruption = 0.2, Duplication = 0.3, Delay = 0.4, Extra = Long,
         };
         var current = new MessageFaults
         {
-            From = "a", To = "b", Where = notFirst, Loss = 0.1, Corruption = 0.2, Duplication = 0.3, Delay = 0.4, Extra = Long,
+            From = "a", To = "b", Where = notFirst,
+            Loss = 0.1, Corruption = 0.2, Duplication = 0.3, Delay = 0.4, Extra = Long,
         };
 
         Assert.Equal(Rulings(current), Rulings(former));
@@ -59,7 +62,8 @@ public sealed class FormerNetworkingTests
     private static List<Ruling?> Rulings(IDeliveryRule rule)
     {
         var random = new RandomStream(1, "rule");
-        var messages = Enumerable.Range(0, 200).Select(id => new Message(id, id % 3 == 1 ? "c" : "a", id % 5 == 1 ? "c" : "b", id));
+        var messages = Enumerable.Range(0, 200)
+            .Select(id => new Message(id, id % 3 == 1 ? "c" : "a", id % 5 == 1 ? "c" : "b", id));
         return [.. messages.Select(message => rule.Judge(message, random))];
     }
 }

@@ -35,7 +35,8 @@ public sealed class FormerReplicaTests
     [Fact]
     public void Handlers_CalledOnTheReplicaClass_Forward()
     {
-        var store = new ReplicatedStore(new Simulation(1), ["a"], (IReadOnlyList<string> others) => new AvailableReplica(others));
+        var store = new ReplicatedStore(
+            new Simulation(1), ["a"], (IReadOnlyList<string> others) => new AvailableReplica(others));
         var replica = new AvailableReplica(["b"]);
         var node = new RecordingNode();
 
