@@ -9,18 +9,18 @@ public sealed class Release953787dNotebookTests(Release953787d release)
     private static readonly string[] Chapters =
         ["00-start-here", "01-fallacies", "02-cap", "03-pacelc", "04-consistency-models", "10-partitioning"];
 
-    // The sample is quick, and uses the former constructors, messages and namespaces.
-    public static TheoryData<string> Notebooks => Sweep.IsWhole
-        ? [.. Chapters, .. Chapters.Select(chapter => $"solutions/{chapter}")]
-        : ["04-consistency-models", "solutions/10-partitioning"];
+    // The samples are quick. One needs a moved namespace, and the other a former name from the current setup.csx.
+    public static TheoryData<string> ForOwnSetup => AllOr("solutions/10-partitioning");
+
+    public static TheoryData<string> ForCurrentSetup => AllOr("04-consistency-models");
 
     [Theory]
-    [MemberData(nameof(Notebooks))]
+    [MemberData(nameof(ForOwnSetup))]
     public Task Notebook_WithItsOwnSetup_GivesTheSameResults(string name) =>
         AssertSameResultsAsync(name, release.Load(name));
 
     [Theory]
-    [MemberData(nameof(Notebooks))]
+    [MemberData(nameof(ForCurrentSetup))]
     public Task Notebook_WithTheCurrentSetup_GivesTheSameResults(string name) =>
         AssertSameResultsAsync(name, release.SaveWithCurrentSetup(release.Load(name), Path.GetDirectoryName(name)!));
 
@@ -42,6 +42,9 @@ public sealed class Release953787dNotebookTests(Release953787d release)
 
         Assert.Equal("5", CellResults.Of(executed.Cells[0]));
     }
+
+    private static TheoryData<string> AllOr(string sample) =>
+        Sweep.IsWhole ? [.. Chapters, .. Chapters.Select(chapter => $"solutions/{chapter}")] : [sample];
 
     private async Task AssertSameResultsAsync(string name, NotebookDocument notebook)
     {

@@ -1,3 +1,5 @@
+using Fundamentals.Exercises.Checking;
+
 namespace Fundamentals.Exercises.Tests.Compatibility;
 
 public sealed class FormerCheckOptionsTests : IDisposable
@@ -18,16 +20,16 @@ public sealed class FormerCheckOptionsTests : IDisposable
         Assert.Equal([0, 0, 1, 0, 0, 1], chapters.Select(progressIn => progressIn(_folder.Progress).Solved));
     }
 
-    // The default budget outlasts this wait, so only a shorter limit stops the answer before it returns.
     [Fact]
-    public void TimeLimit_ShorterThanTheDefault_StopsABlockedAnswerEarlier()
+    public void TimeLimit_OtherThanFiveSeconds_ScalesTheAnswersBudget()
     {
-        using var never = new ManualResetEventSlim();
-        var options = _folder.Options with { TimeLimit = TimeSpan.FromMilliseconds(10) };
+        var (work, waits) = AnswerThread.Usual.Budget;
 
-        var result = Chapter10.HowMuchMoves.Check((_, _) => never.Wait(TimeSpan.FromSeconds(4)) ? 1 : 0, options);
+        Assert.Equal((2 * work, 2 * waits), BudgetFor(TimeSpan.FromSeconds(10)));
+        Assert.Equal((1, 1), BudgetFor(TimeSpan.Zero));
+        Assert.Equal((int.MaxValue, int.MaxValue), BudgetFor(Timeout.InfiniteTimeSpan));
 
-        Assert.Contains("stopped", result.Got);
+        static (int, int) BudgetFor(TimeSpan limit) => new CheckOptions { TimeLimit = limit }.Thread!.Budget;
     }
 
     public void Dispose() => _folder.Dispose();
