@@ -31,7 +31,8 @@ internal sealed class LearnerNotebook
 
     private Cell Clear(Cell code)
     {
-        if (_hasAsked && !code.Outputs.IsEmpty)
+        // In a checkout whose outputs were cleared, any cell could be the one that answers.
+        if (_hasAsked && (!code.Outputs.IsEmpty || code.ExecutionCount is null))
             (_hasAsked, _isInAnswer) = (false, true);
         return code.WithOutputs([], executionCount: null);
     }

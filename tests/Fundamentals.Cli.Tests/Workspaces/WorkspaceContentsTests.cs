@@ -16,7 +16,7 @@ public sealed class WorkspaceContentsTests : IDisposable
     {
         _folder.Write("notebooks/00.ipynb", Of(
             Markdown("**Predict.** One?"),
-            Code("Prepare();"),
+            Executed(hasOutput: false),
             Markdown("Still setting up."),
             Executed(),
             Markdown("First answer.\n\n```\n# Not a heading\n```"),
@@ -40,6 +40,14 @@ public sealed class WorkspaceContentsTests : IDisposable
             ],
             cells.Where(cell => cell.Kind == CellKind.Markdown).Select(cell => cell.Source));
         Assert.All(cells, cell => Assert.Equal((null, 0), (cell.ExecutionCount, cell.Outputs.Length)));
+    }
+
+    [Fact]
+    public void Of_ChapterWhoseOutputsWereCleared_StillFoldsTheAnswer()
+    {
+        _folder.Write("notebooks/00.ipynb", Of(Markdown("**Predict.** One?"), Code("Run()"), Markdown("The answer.")));
+
+        Assert.Equal(Folded("The answer."), NotebookDocument.Parse(Text("00.ipynb"), "00.ipynb").Cells[^1].Source);
     }
 
     [Theory]
@@ -90,11 +98,12 @@ public sealed class WorkspaceContentsTests : IDisposable
     private static string Folded(string text) =>
         $"<details>\n<summary>Run the cell above, then open the explanation</summary>\n\n{text}\n\n</details>";
 
-    private static JsonObject Executed()
+    private static JsonObject Executed(bool hasOutput = true)
     {
         var cell = Code("Run()");
         cell["execution_count"] = 1;
-        cell["outputs"] = new JsonArray(new JsonObject { ["output_type"] = "stream", ["name"] = "stdout", ["text"] = "42" });
+        if (hasOutput)
+            cell["outputs"] = new JsonArray(new JsonObject { ["output_type"] = "stream", ["name"] = "stdout", ["text"] = "42" });
         return cell;
     }
 
