@@ -30,8 +30,9 @@ internal sealed class HelpWithExamples(HelpAction help) : SynchronousCommandLine
             output.WriteLine(command.Details + Environment.NewLine);
         output.WriteLine("Examples:");
         // The tool's users work in a workspace, which has the chapters at its top level.
+        var folder = Repository.Packaged is null ? "notebooks/" : "";
         foreach (var example in command.Examples)
-            output.WriteLine($"  {CommandLine.Prefix} {(Repository.Packaged is null ? example : example.Replace("notebooks/", ""))}");
+            output.WriteLine($"  {CommandLine.Prefix} {example.Replace("notebooks/", folder)}");
         return code;
     }
 }

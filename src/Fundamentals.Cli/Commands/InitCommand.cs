@@ -45,7 +45,8 @@ internal static class InitCommand
         if (course.IsCheckout)
             await BuildLabsAsync(course, cancellationToken);
 
-        string[] progressFolders = surrounding is { IsWorkspace: false } ? [surrounding.Notebooks, course.Notebooks] : [course.Notebooks];
+        string[] progressFolders =
+            surrounding is { IsWorkspace: false } ? [surrounding.Notebooks, course.Notebooks] : [course.Notebooks];
         var report = new Workspace(target).Update(WorkspaceContents.Of(course), progressFolders, cancellationToken);
         Console.WriteLine(report.Describe(DisplayPath.Of(target, folder)));
         foreach (var warning in report.Warnings)
@@ -68,7 +69,8 @@ internal static class InitCommand
         if (File.Exists(target))
             throw new UserException($"{typed} is a file; init needs a folder.");
         if (new Repository(target).IsCheckout || WorkspaceContents.Overlaps(course, target))
-            throw new UserException($"{typed} holds the course's own files. Choose a separate folder, such as {DefaultFolderName}.");
+            throw new UserException(
+                $"{typed} holds the course's own files. Choose a separate folder, such as {DefaultFolderName}.");
         return target;
     }
 

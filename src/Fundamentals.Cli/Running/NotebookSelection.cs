@@ -14,7 +14,8 @@ internal sealed record NotebookSelection(Repository? Repository, ImmutableArray<
     /// <param name="willRun">Whether cells will run, and so need the files that they import.</param>
     /// <param name="course">The course to use if no notebook is named, instead of the folder's default.</param>
     /// <exception cref="UserException">A notebook is not there or not fit to run, or there is none.</exception>
-    public static NotebookSelection Read(IReadOnlyList<string> named, string folder, bool willRun = true, Repository? course = null)
+    public static NotebookSelection Read(
+        IReadOnlyList<string> named, string folder, bool willRun = true, Repository? course = null)
     {
         var repository = named.Count > 0 ? Repository.Find(folder) : course ?? Repository.DefaultFor(folder);
         if (named.Count > 0)

@@ -58,9 +58,10 @@ internal static class Prerequisites
         }
 
         // The tool's users have no checkout, so this is usually a chapter that they downloaded from the book.
-        private static string AdviceFor(string missing) => Repository.Packaged is not null && Path.GetFileName(missing) == "setup.csx"
-            ? " Move the notebook into a workspace, which 'fundamentals init' creates."
-            : "";
+        private static string AdviceFor(string missing) =>
+            Repository.Packaged is not null && Path.GetFileName(missing) == "setup.csx"
+                ? " Move the notebook into a workspace, which 'fundamentals init' creates."
+                : "";
 
         private string Read(string path, string directive)
         {

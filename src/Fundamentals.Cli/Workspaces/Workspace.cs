@@ -35,19 +35,22 @@ internal sealed class Workspace(string root)
         try
         {
             Directory.CreateDirectory(_internal);
-            using var exclusive = new FileStream(Path.Combine(_internal, "lock"), FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+            using var exclusive = new FileStream(
+                Path.Combine(_internal, "lock"), FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
             var manifest = WorkspaceManifest.Load(ManifestPath);
             var changes = Plan(files, manifest);
             Apply(changes, manifest, cancellationToken);
 
             var warnings = new List<string>();
             var imported = ImportProgress(progressFolders, manifest, warnings);
-            Save(manifest with { Files = Settled(changes, manifest), ImportedProgress = [.. manifest.ImportedProgress, .. imported] });
+            string[] allImported = [.. manifest.ImportedProgress, .. imported];
+            Save(manifest with { Files = Settled(changes, manifest), ImportedProgress = allImported });
             return new WorkspaceReport(manifest.Files.Count == 0, changes, imported.Count, warnings);
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            throw new UserException([$"Could not update {root}: {e.Message}", "Your work is safe. Fix the problem, then run init again."]);
+            throw new UserException(
+                [$"Could not update {root}: {e.Message}", "Your work is safe. Fix the problem, then run init again."]);
         }
     }
 
@@ -56,7 +59,9 @@ internal sealed class Workspace(string root)
         .Where(change => change.File is not null)
         .ToDictionary(
             change => change.Name,
-            change => change.Kind is ChangeKind.Keep or ChangeKind.KeepOutdated ? manifest.FingerprintsOf(change.Name) : [change.File!.Fingerprint]);
+            change => change.Kind is ChangeKind.Keep or ChangeKind.KeepOutdated
+                ? manifest.FingerprintsOf(change.Name)
+                : [change.File!.Fingerprint]);
 
     private List<FileChange> Plan(IReadOnlyList<WorkspaceFile> files, WorkspaceManifest manifest)
     {

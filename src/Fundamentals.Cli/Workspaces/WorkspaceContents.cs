@@ -46,9 +46,11 @@ internal static class WorkspaceContents
         var links = new WorkspaceLinks(names);
         IEnumerable<WorkspaceFile> files =
         [
-            .. NativeLibraries().Select(path => new WorkspaceFile($"{Libraries}/course/{Path.GetFileName(path)}", File.ReadAllBytes(path))),
+            .. NativeLibraries().Select(path =>
+                new WorkspaceFile($"{Libraries}/course/{Path.GetFileName(path)}", File.ReadAllBytes(path))),
             .. names.Select(file => new WorkspaceFile(file.Value, Convert(file.Key, links))),
-            .. Templates.Select(template => new WorkspaceFile(template.Name, Encoding.UTF8.GetBytes(BookAssets.ReadText(template.Resource)))),
+            .. Templates.Select(template =>
+                new WorkspaceFile(template.Name, Encoding.UTF8.GetBytes(BookAssets.ReadText(template.Resource)))),
             new($"{Libraries}/.gitignore", "*\n"u8.ToArray()),
         ];
         return [.. files.DistinctBy(file => file.Name).OrderBy(file => file.Name, StringComparer.Ordinal)];
@@ -59,7 +61,8 @@ internal static class WorkspaceContents
         (target + Path.DirectorySeparatorChar).StartsWith(
             Path.GetFullPath(folder.From, course.Root) + Path.DirectorySeparatorChar, StringComparison.Ordinal));
 
-    private static IEnumerable<(string Path, string Name)> FilesIn(Repository course, (string From, string To, string[] Extensions) folder)
+    private static IEnumerable<(string Path, string Name)> FilesIn(
+        Repository course, (string From, string To, string[] Extensions) folder)
     {
         var source = Path.GetFullPath(folder.From, course.Root);
         return from path in Directory.Exists(source) ? Directory.GetFiles(source, "*", SearchOption.AllDirectories) : []

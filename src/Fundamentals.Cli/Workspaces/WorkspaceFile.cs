@@ -26,8 +26,8 @@ internal sealed record WorkspaceFile(string Name, byte[] Content)
         try
         {
             var cells = NotebookDocument.Parse(Encoding.UTF8.GetString(content), "notebook.ipynb").Cells;
-            return JsonSerializer.SerializeToUtf8Bytes(
-                cells.Select(cell => new object?[] { cell.Kind.ToString(), cell.Source, cell.Tags, cell.ExecutionCount, cell.Outputs.Length }));
+            return JsonSerializer.SerializeToUtf8Bytes(cells.Select(cell =>
+                new object?[] { cell.Kind.ToString(), cell.Source, cell.Tags, cell.ExecutionCount, cell.Outputs.Length }));
         }
         catch (NotebookFormatException)
         {

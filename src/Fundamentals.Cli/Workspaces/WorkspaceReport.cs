@@ -7,22 +7,25 @@ namespace Fundamentals.Cli.Workspaces;
 /// <param name="Changes">The decision for each file.</param>
 /// <param name="ImportedExercises">How many solved exercises were carried over from a checkout.</param>
 /// <param name="Warnings">Problems that didn't stop the update.</param>
-internal sealed record WorkspaceReport(bool IsNew, IReadOnlyList<FileChange> Changes, int ImportedExercises, IReadOnlyList<string> Warnings)
+internal sealed record WorkspaceReport(
+    bool IsNew, IReadOnlyList<FileChange> Changes, int ImportedExercises, IReadOnlyList<string> Warnings)
 {
     /// <summary>Describes the update, naming the notebooks and every file that was kept.</summary>
     /// <param name="folder">The workspace's path, as it should be shown.</param>
     public string Describe(string folder)
     {
+        var hasChanged = Changes.Any(change => change.Writes || change.Kind == ChangeKind.Remove);
         string?[] lines =
         [
             IsNew ? $"Created your workspace in {folder}."
-                : Changes.Any(change => change.Writes || change.Kind == ChangeKind.Remove) ? $"Updated your workspace in {folder}."
+                : hasChanged ? $"Updated your workspace in {folder}."
                 : $"Your workspace in {folder} needed no changes.",
             Summarize("Added", ChangeKind.Add),
             Summarize("Refreshed", ChangeKind.Refresh),
             Summarize("Removed", ChangeKind.Remove),
             List("Kept your work in", ChangeKind.Keep, ""),
-            List("Kept your version of", ChangeKind.KeepOutdated, " The course has a different one; to get it, rename yours and run init again."),
+            List("Kept your version of", ChangeKind.KeepOutdated,
+                " The course has a different one; to get it, rename yours and run init again."),
             ImportedExercises > 0 ? $"  Carried over {Count(ImportedExercises, "solved exercise")}." : null,
         ];
         return string.Join(Environment.NewLine, lines.OfType<string>().Select(TerminalText.Line));
@@ -43,5 +46,6 @@ internal sealed record WorkspaceReport(bool IsNew, IReadOnlyList<FileChange> Cha
     private string? List(string introduction, ChangeKind kind, string advice) =>
         NamesOf(kind) is [_, ..] names ? $"  {introduction}: {string.Join(", ", names)}.{advice}" : null;
 
-    private List<string> NamesOf(ChangeKind kind) => [.. Changes.Where(change => change.Kind == kind).Select(change => change.Name)];
+    private List<string> NamesOf(ChangeKind kind) =>
+        [.. Changes.Where(change => change.Kind == kind).Select(change => change.Name)];
 }
