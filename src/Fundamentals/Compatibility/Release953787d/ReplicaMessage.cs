@@ -19,7 +19,7 @@ public abstract record ReplicaMessage
     public virtual bool Equals(ReplicaMessage? other) => EqualityContract == other?.EqualityContract;
 
     /// <inheritdoc/>
-    public override int GetHashCode() => EqualityContract.GetHashCode();
+    public override int GetHashCode() => EqualityContract.Name.Length;
 
     /// <summary>Copies the number of a request into its body.</summary>
     internal static object WithNumber(object body, long request) =>
