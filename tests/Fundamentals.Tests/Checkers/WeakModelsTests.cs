@@ -52,46 +52,51 @@ public sealed class WeakModelsTests(ITestOutputHelper output)
     public void Check_SmallHistories_StrongerModelsImplyWeakerOnes()
     {
         var counts = new int[6];
-        Any.Sample(
-            history =>
+        // Seeded, because the rarest class has only a few members in a run of this size, and sometimes none.
+        var random = new PCG(stream: 1, seed: 1);
+        for (var i = 0; i < Histories; i++)
+        {
+            var history = Any.Generate(random, null, out _);
+            var linearizable = Linearizability.Check(history, new RegisterModel()).IsSatisfied;
+            var sequential = SequentialConsistency.Check(history, new RegisterModel()).IsSatisfied;
+            var convergent = CausalConsistency.Check(history, CausalModel.Convergent).IsSatisfied;
+            var memory = CausalConsistency.Check(history, CausalModel.Memory).IsSatisfied;
+            var weak = CausalConsistency.Check(history, CausalModel.Weak).IsSatisfied;
+            Implies(history, linearizable, sequential);
+            Implies(history, sequential, convergent);
+            Implies(history, sequential, memory);
+            Implies(history, convergent, weak);
+            Implies(history, memory, weak);
+            foreach (var guarantee in SessionGuarantees.All)
             {
-                var linearizable = Linearizability.Check(history, new RegisterModel()).IsSatisfied;
-                var sequential = SequentialConsistency.Check(history, new RegisterModel()).IsSatisfied;
-                var convergent = CausalConsistency.Check(history, CausalModel.Convergent).IsSatisfied;
-                var memory = CausalConsistency.Check(history, CausalModel.Memory).IsSatisfied;
-                var weak = CausalConsistency.Check(history, CausalModel.Weak).IsSatisfied;
-                Implies(linearizable, sequential);
-                Implies(sequential, convergent);
-                Implies(sequential, memory);
-                Implies(convergent, weak);
-                Implies(memory, weak);
-                foreach (var guarantee in SessionGuarantees.All)
-                {
-                    var verdict = SessionGuarantees.Check(history, guarantee);
-                    Implies(linearizable, verdict.IsSatisfied);
-                    Implies(convergent, !verdict.IsViolated);
-                }
+                var verdict = SessionGuarantees.Check(history, guarantee);
+                Implies(history, linearizable, verdict.IsSatisfied);
+                Implies(history, convergent, !verdict.IsViolated);
+            }
 
-                Count(linearizable, 0);
-                Count(sequential && !linearizable, 1);
-                Count(convergent && !sequential, 2);
-                Count(memory && !convergent, 3);
-                Count(weak && !convergent && !memory, 4);
-                Count(!weak, 5);
-            },
-            iter: Histories,
-            print: history => HistoryText.Write(history));
+            Count(linearizable, 0);
+            Count(sequential && !linearizable, 1);
+            Count(convergent && !sequential, 2);
+            Count(memory && !convergent, 3);
+            Count(weak && !convergent && !memory, 4);
+            Count(!weak, 5);
+        }
+
         output.WriteLine($"linearizable {counts[0]}, only sequential {counts[1]}, only CCv {counts[2]}, CM and not CCv {counts[3]}, only CC {counts[4]}, none {counts[5]}");
         Assert.All(counts, count => Assert.NotEqual(0, count));
 
         void Count(bool isSo, int which)
         {
             if (isSo)
-                Interlocked.Increment(ref counts[which]);
+                counts[which]++;
         }
     }
 
-    private static void Implies(bool stronger, bool weaker) => Assert.True(!stronger || weaker);
+    private static void Implies(History history, bool stronger, bool weaker)
+    {
+        if (stronger && !weaker)
+            Assert.Fail(HistoryText.Write(history));
+    }
 
     private void Agrees(Func<History, Verdict> check, Func<WeakBruteForce, bool> expected)
     {
