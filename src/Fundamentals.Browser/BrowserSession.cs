@@ -1,3 +1,4 @@
+using Fundamentals.Notebooks.Dependencies;
 using Fundamentals.Notebooks.Session;
 
 namespace Fundamentals.Browser;
@@ -10,12 +11,21 @@ internal sealed class BrowserSession
     // Where the exercises keep which of them are solved.
     private const string ProgressFile = $"{Folder}/.progress.json";
 
+    // Reflection is slow in a browser. A cell with more state than this counts as mutated, and runs again if needed.
+    private const int MaxValuesPerCell = 50_000;
+
     private readonly CellContext _context = new();
+    private readonly ScriptChain _chain;
+    private readonly CellStack _stack;
+
+    // The namespaces that each cell on the stack has imported on behalf of the cells above it.
+    private readonly List<string[]> _usings = [];
     private readonly CellSteps _steps;
     private readonly OutputMessages _messages;
     private string? _progress;
 
-    private BrowserSession(CellSteps steps, OutputMessages messages, string? progress) => (_steps, _messages, _progress) = (steps, messages, progress);
+    private BrowserSession(ScriptChain chain, CellSteps steps, OutputMessages messages, string? progress) =>
+        (_chain, _stack, _steps, _messages, _progress) = (chain, new CellStack(chain), steps, messages, progress);
 
     /// <summary>Starts one.</summary>
     /// <param name="libraries">The files of all libraries that were loaded.</param>
@@ -36,12 +46,58 @@ internal sealed class BrowserSession
         var references = new LoadedLibraries(libraries, Folder);
         var chain = new ScriptChain(references, new CellSourceResolver(Folder), new SessionLoadContext());
         await chain.Compile(new CellPart("preamble", CellSteps.Preamble + "\n_ = 0;")).Single().RunAsync();
-        return new BrowserSession(new CellSteps(chain, references.FullPath), new OutputMessages(name), progress);
+        return new BrowserSession(chain, new CellSteps(chain, references.FullPath), new OutputMessages(name), progress);
     }
 
     /// <summary>Runs a cell. Never throws for what the cell does wrong.</summary>
     /// <returns>Whether it ran to its end.</returns>
-    public async Task<bool> RunAsync(int run, string cell, string code)
+    public async Task<bool> RunAsync(RunRequest request)
+    {
+        if (request.Keep >= 0 && request.Keep < _stack.Count)
+        {
+            _stack.Truncate(request.Keep);
+            _usings.RemoveRange(request.Keep, _usings.Count - request.Keep);
+        }
+
+        _stack.Push();
+        await ImportAsync(request.Usings);
+        var before = Array.ConvertAll(request.Watch, position => _stack.Snapshot(position, MaxValuesPerCell));
+        var ok = await ExecuteAsync(request.Run, request.Name, request.Code);
+        foreach (var (position, snapshot) in request.Watch.Zip(before))
+        {
+            if (snapshot.IsOpaque || !snapshot.Matches(_stack.Snapshot(position, MaxValuesPerCell)))
+                Engine.Mutated(position);
+        }
+
+        return ok;
+    }
+
+    private async Task ImportAsync(string[] namespaces)
+    {
+        string[] missing = [.. namespaces.Except(_usings.SelectMany(names => names), StringComparer.Ordinal)];
+        _usings.Add(missing);
+        if (missing.Length == 0 || await TryImportAsync(missing))
+            return;
+        // A mistyped namespace is an error in its own cell, not in this one.
+        foreach (var name in missing)
+            await TryImportAsync([name]);
+    }
+
+    private async Task<bool> TryImportAsync(string[] namespaces)
+    {
+        try
+        {
+            foreach (var part in _chain.Compile(new CellPart("usings", string.Concat(namespaces.Select(name => $"using {name};\n")))))
+                await part.RunAsync();
+            return true;
+        }
+        catch (CellCompilationException)
+        {
+            return false;
+        }
+    }
+
+    private async Task<bool> ExecuteAsync(int run, string cell, string code)
     {
         var sink = new OutputSink(output => _messages.Send(run, output), readLine: null);
         OutputSink.Current = sink;

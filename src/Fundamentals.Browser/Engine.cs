@@ -22,9 +22,20 @@ internal static partial class Engine
     /// <param name="run">The number of this run, under which its outputs go out.</param>
     /// <param name="cell">What the cell is called in errors.</param>
     /// <param name="code">Its text.</param>
+    /// <param name="keep">How many of the cells so far to keep, or -1 for all.</param>
+    /// <param name="usings">The namespaces that the cells above import.</param>
+    /// <param name="watch">The positions of the cells to check for mutations.</param>
     /// <returns>Whether it ran to its end.</returns>
     [JSExport]
-    public static Task<bool> RunAsync(int run, string cell, string code) => Session!.RunAsync(run, cell, code);
+    public static Task<bool> RunAsync(int run, string cell, string code, int keep, string[] usings, int[] watch) =>
+        Session!.RunAsync(new RunRequest(run, cell, code, keep, usings, watch));
+
+    /// <summary>Answers a question about code without running it.</summary>
+    /// <param name="name">The kind of question.</param>
+    /// <param name="input">Its details, as JSON.</param>
+    /// <returns>The answer, as JSON.</returns>
+    [JSExport]
+    public static string Query(string name, string input) => Queries.Answer(name, input);
 
     [JSImport("output", "worker")]
     internal static partial void Output(int run, string html, string? id);
@@ -37,6 +48,9 @@ internal static partial class Engine
 
     [JSImport("unsupported", "worker")]
     internal static partial void Unsupported(string reason);
+
+    [JSImport("mutated", "worker")]
+    internal static partial void Mutated(int position);
 
     [JSImport("progress", "worker")]
     internal static partial void Progress(string text);

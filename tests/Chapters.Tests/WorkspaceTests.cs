@@ -1,5 +1,5 @@
 using System.Text;
-using Fundamentals.Cli.Pages;
+using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Workspaces;
 using Fundamentals.Notebooks.Documents;

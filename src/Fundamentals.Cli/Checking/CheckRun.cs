@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Fundamentals.Book;
 using Fundamentals.Checkers;
 using Fundamentals.Cli.Checking.InitialStates;
 using Fundamentals.Cli.Running;

@@ -1,4 +1,5 @@
 using System.Text;
+using Fundamentals.Book;
 using Fundamentals.Charts;
 using Fundamentals.Checkers;
 using Fundamentals.Cli.Running;

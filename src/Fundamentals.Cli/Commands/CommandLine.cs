@@ -1,5 +1,6 @@
 using System.CommandLine;
 using System.CommandLine.Invocation;
+using Fundamentals.Book;
 using Fundamentals.Cli.Running;
 
 namespace Fundamentals.Cli.Commands;
@@ -48,6 +49,11 @@ internal static class CommandLine
         catch (UserException e)
         {
             await Console.Error.WriteLineAsync(TerminalText.Lines(e.Message));
+            return ExitCodes.BadInput;
+        }
+        catch (ForeignFileException e)
+        {
+            await Console.Error.WriteLineAsync(TerminalText.Line(e.Message));
             return ExitCodes.BadInput;
         }
         catch (OperationCanceledException)

@@ -1,4 +1,5 @@
-using Fundamentals.Cli.Pages;
+using Fundamentals.Book;
+using Fundamentals.Book.Pages;
 using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Cli.Running;

@@ -1,5 +1,6 @@
 using System.Diagnostics;
-using Fundamentals.Cli.Pages;
+using Fundamentals.Book;
+using Fundamentals.Book.Pages;
 using Fundamentals.Exercises;
 using Fundamentals.Notebooks.Documents;
 

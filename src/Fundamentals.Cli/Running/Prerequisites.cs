@@ -1,6 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
-using Fundamentals.Cli.Pages;
+using Fundamentals.Book.Pages;
 using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Cli.Running;

@@ -1,7 +1,7 @@
 using System.Globalization;
 using System.IO.Compression;
 using System.Net;
-using Fundamentals.Cli.Pages;
+using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Running;
 
 namespace Fundamentals.Cli.Serving;

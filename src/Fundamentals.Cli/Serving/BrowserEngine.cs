@@ -1,5 +1,5 @@
+using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Kernelspecs;
-using Fundamentals.Cli.Pages;
 using Fundamentals.Cli.Running;
 
 namespace Fundamentals.Cli.Serving;

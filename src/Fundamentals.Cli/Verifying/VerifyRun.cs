@@ -1,3 +1,4 @@
+using Fundamentals.Book;
 using Fundamentals.Cli.Executing;
 using Fundamentals.Cli.Running;
 using Fundamentals.Notebooks.Documents;

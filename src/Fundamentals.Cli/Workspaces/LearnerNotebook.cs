@@ -1,4 +1,4 @@
-using Fundamentals.Cli.Pages;
+using Fundamentals.Book.Pages;
 using Fundamentals.Notebooks.Documents;
 using Markdig.Syntax;
 

@@ -1,5 +1,5 @@
 using System.Text;
-using Fundamentals.Cli.Pages;
+using Fundamentals.Book.Pages;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
 

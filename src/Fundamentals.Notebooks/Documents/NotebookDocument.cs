@@ -62,6 +62,15 @@ public sealed class NotebookDocument
         return new NotebookDocument(Path, _json, [.. cells]);
     }
 
+    /// <summary>Returns the notebook with one entry of its metadata replaced.</summary>
+    internal NotebookDocument WithMetadata(string key, JsonNode value)
+    {
+        var (json, metadata) = (_json.DeepClone().AsObject(), Metadata);
+        metadata[key] = value;
+        json["metadata"] = metadata;
+        return new NotebookDocument(Path, json, Cells);
+    }
+
     /// <summary>Returns the text of the file, byte for byte as Jupyter would write it.</summary>
     public string ToJson()
     {

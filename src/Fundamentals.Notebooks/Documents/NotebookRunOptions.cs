@@ -8,6 +8,12 @@ public sealed record NotebookRunOptions
     /// notebook; what it throws ends the run. Default: null, nothing is told.
     /// </summary>
     public Action<NotebookProgress>? Progress { get; init; }
+
+    /// <summary>
+    /// Gets a value indicating whether a successful run notes in the notebook's metadata which cells mutate the
+    /// variables of earlier cells. The live book uses this to skip cells that only read. Default: false.
+    /// </summary>
+    public bool RecordsMutations { get; init; }
 }
 
 /// <summary>How far the run of a notebook has come.</summary>

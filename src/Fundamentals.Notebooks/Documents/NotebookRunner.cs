@@ -1,3 +1,4 @@
+using Fundamentals.Notebooks.Dependencies;
 using Fundamentals.Notebooks.Session;
 
 namespace Fundamentals.Notebooks.Documents;
@@ -37,14 +38,20 @@ public static class NotebookRunner
         CellFailure? failure = null;
         var done = 0;
         using var session = new CSharpSession(new SessionOptions { WorkingDirectory = Path.GetDirectoryName(document.Path)! });
+        var recorder = options.RecordsMutations ? await session.RecordMutationsAsync() : null;
         while (done < code.Length && failure is null)
         {
             cancellationToken.ThrowIfCancellationRequested();
             options.Progress?.Invoke(new NotebookProgress(done, code.Length));
             var cell = code[done++];
+            recorder?.BeforeCell();
             failure = await RunCellAsync(session, document, cell, done, collector, cancellationToken).WaitAsync(cancellationToken);
             cancellationToken.ThrowIfCancellationRequested();
+            recorder?.AfterCell();
         }
+
+        if (recorder is not null && failure is null)
+            document = MutationRecord.Write(document, recorder.Mutations);
 
         options.Progress?.Invoke(new NotebookProgress(done, code.Length));
         var numbers = code.Take(done).Select((cell, i) => (cell, number: i + 1)).ToDictionary(pair => pair.cell, pair => pair.number);

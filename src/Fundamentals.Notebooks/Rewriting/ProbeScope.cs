@@ -11,6 +11,15 @@ internal sealed class ProbeScope
     private readonly HashSet<string> _subclasses = new(StringComparer.Ordinal);
     private ProbeSet? _probes;
 
+    /// <summary>Creates an independent copy.</summary>
+    public ProbeScope Copy()
+    {
+        var copy = new ProbeScope { _probes = _probes };
+        copy._assemblies.UnionWith(_assemblies);
+        copy._subclasses.UnionWith(_subclasses);
+        return copy;
+    }
+
     /// <summary>Takes note of a cell that compiled, and of the packages that it added.</summary>
     public void Observe(CSharpCompilation cell, IEnumerable<MetadataReference> packages)
     {

@@ -1,3 +1,4 @@
+using Fundamentals.Notebooks.Dependencies;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Language;
 using Fundamentals.Notebooks.Packages;
@@ -134,6 +135,13 @@ public sealed partial class CSharpSession : IDisposable
     {
         _thread.Dispose();
         _language.Dispose();
+    }
+
+    /// <summary>Starts observing which earlier cells each cell mutates.</summary>
+    internal async Task<MutationRecorder> RecordMutationsAsync()
+    {
+        await Volatile.Read(ref _queue).ConfigureAwait(false);
+        return new MutationRecorder(new CellStack(_chain));
     }
 
     // Waits until no cell has run for so long.

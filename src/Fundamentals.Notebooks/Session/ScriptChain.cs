@@ -32,10 +32,9 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
     // variable not used yet, an async function without await.
     private static readonly HashSet<string> Unimportant = new(StringComparer.Ordinal) { "CS1701", "CS1702", "CS1705", "CS0168", "CS0219", "CS0169", "CS0649", "CS0414", "CS1998", "CS8321", "CS9113" };
 
-    private readonly ProbeScope _probes = new();
-
     // Slot 0 is for a host object, which these scripts do not have; each submission then takes the next one.
     private object?[] _submissions = new object?[64];
+    private ProbeScope _probes = new();
     private Dialect _dialect = new();
     private CSharpCompilation? _last;
     private int _compiled;
@@ -74,6 +73,19 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
             Volatile.Write(ref _dialect, new Dialect(dialect));
             yield return compiled;
         }
+    }
+
+    /// <summary>Captures what has been declared so far.</summary>
+    public Savepoint Save() => new(_last, [.. _submissions], _dialect, _probes.Copy());
+
+    /// <summary>Forgets everything that was declared after a savepoint. Variables keep their current values.</summary>
+    public void Restore(Savepoint savepoint)
+    {
+        _last = savepoint.Last;
+        _dialect = savepoint.Dialect;
+        _probes = savepoint.Probes.Copy();
+        Array.Clear(_submissions);
+        savepoint.Submissions.CopyTo(_submissions, 0);
     }
 
     // A namespace of a cell is a class, and hides what it does not hold.
@@ -257,6 +269,9 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
             _ => false,
         };
     }
+
+    /// <summary>The state of a chain between two parts.</summary>
+    internal sealed record Savepoint(CSharpCompilation? Last, object?[] Submissions, Dialect Dialect, ProbeScope Probes);
 }
 
 /// <summary>A variable of a session.</summary>

@@ -1,5 +1,5 @@
 using System.Text.RegularExpressions;
-using Fundamentals.Cli.Pages;
+using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Running;
 
 namespace Fundamentals.Cli.Tests.Pages;

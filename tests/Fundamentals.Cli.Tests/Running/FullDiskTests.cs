@@ -1,3 +1,4 @@
+using Fundamentals.Book;
 using Fundamentals.Cli.Kernelspecs;
 using Fundamentals.Cli.Running;
 

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Fundamentals.Book;
 using Fundamentals.Cli.Running;
 using Fundamentals.Notebooks.Documents;
 

@@ -1,11 +1,29 @@
-// Stands in for the engine where a test is about the page: a cell puts out its name and its last line. "while (true)" never
-// ends, a line that begins with "throw" fails, and one that begins with "native" needs what no browser has. "solve 0.1" solves that exercise.
+// Stands in for the engine in tests of the page. A cell outputs its name and its last line. "while (true)" never ends, a
+// line that starts with "throw" fails, and one that starts with "native" is unsupported. "solve 0.1" solves that exercise.
+// Edited code declares the name after each "var" and uses every other word.
+
+/** @param {string} text */
 const value = (text) => `<pre class="value">${text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</pre>`;
 
-self.addEventListener("message", ({ data: { type, run, name, code } }) => {
+/** @param {string} code */
+function analyze(code) {
+  const names = [...code.matchAll(/\bvar (\w+)/g)].map(([, name]) => name);
+  return {
+    declares: names.map((name) => ({ name, kind: "variable", hasState: true, uses: [], hasSideEffects: false })),
+    uses: code.match(/\w+/g)?.filter((word) => !names.includes(word)) ?? [],
+    usings: [], isGlobal: false, usesEverything: false, hasSideEffects: false,
+  };
+}
+
+self.addEventListener("message", ({ data: { type, run, name, code, id, input } }) => {
   if (type === "start") {
     for (const loaded of [0, 6e6, 12e6]) self.postMessage({ type: "loading", loaded, total: 12e6 });
-    self.postMessage({ type: "ready" });
+    self.postMessage({ type: "ready", version: 1 });
+    return;
+  }
+  if (type === "query") {
+    if (name === "analyze") self.postMessage({ type: "answer", id, output: analyze(input.code) });
+    else self.postMessage({ type: "refused", id, message: `No query named ${name}.` });
     return;
   }
 
@@ -13,6 +31,7 @@ self.addEventListener("message", ({ data: { type, run, name, code } }) => {
   const unsupported = /^native/m.test(code) ? "It needs native code." : undefined;
   if (code.startsWith("solve ")) self.postMessage({ type: "progress", text: JSON.stringify({ solved: code.split(" ").slice(1) }) });
   const ok = !unsupported && !/^throw/m.test(code);
-  self.postMessage({ type: "output", run, html: ok ? value(`${name}: ${code.trim().split("\n").at(-1)}`) : `<div class="error" role="note" aria-label="Error"><pre>${name} failed</pre></div>` });
-  self.postMessage({ type: "done", run, ok, unsupported, milliseconds: 250 });
+  const html = ok ? value(`${name}: ${code.trim().split("\n").at(-1)}`) : `<div class="error" role="note" aria-label="Error"><pre>${name} failed</pre></div>`;
+  if (!code.startsWith("#!import")) self.postMessage({ type: "output", run, html });
+  self.postMessage({ type: "done", run, ok, unsupported, milliseconds: 250, mutated: [] });
 });

@@ -1,0 +1,3 @@
+// Generated from Fundamentals.Book/FrontEnd/page/main by `npm run build`.
+
+"use strict";(()=>{})();

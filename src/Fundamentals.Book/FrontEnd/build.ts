@@ -1,0 +1,51 @@
+// Builds the committed bundles. With --check, fails if any of them doesn't match its sources.
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { build, type BuildOptions, type Plugin } from "esbuild";
+
+const assets = "../Assets/Bundles";
+
+/** Keeps the editor in its own file, which a page loads only when the reader starts editing. */
+const lazyEditor: Plugin = {
+  name: "lazy-editor",
+  setup: (bundler) => bundler.onResolve({ filter: /editor\/main$/ }, () => ({ path: "./editor.js", external: true })),
+};
+
+const bundles: Record<string, BuildOptions> = {
+  // A page opened from disk can't load modules.
+  "page/main": { outfile: `${assets}/page.js`, format: "iife" },
+  "live/main": { outfile: `${assets}/cells.js`, plugins: [lazyEditor] },
+  "editor/main": { outfile: `${assets}/editor.js` },
+  "workers/engine": {
+    outfile: "../../Fundamentals.Browser/worker.js",
+    external: ["./_framework/dotnet.js", "./Sqlite/connections.js"],
+  },
+};
+
+/** The licenses of the libraries in a bundle, from the notice.txt next to its entry point. */
+function noticeOf(entry: string): string {
+  const file = join(dirname(entry), "notice.txt");
+  return existsSync(file) ? readFileSync(file, "utf8").trim() : "";
+}
+
+for (const [entry, options] of Object.entries(bundles)) {
+  const { outputFiles } = await build({
+    entryPoints: [`./${entry}`],
+    bundle: true,
+    minify: true,
+    format: "esm",
+    target: "es2022",
+    banner: { js: `// Generated from Fundamentals.Book/FrontEnd/${entry} by \`npm run build\`.\n${noticeOf(entry)}` },
+    ...options,
+    write: false,
+  });
+  for (const { path, text } of outputFiles) {
+    if (existsSync(path) && readFileSync(path, "utf8") === text) continue;
+    if (process.argv.includes("--check")) {
+      console.error(`${relative(".", path)} doesn't match its sources. Run \`npm run build\` and commit the result.`);
+      process.exitCode = 1;
+    } else {
+      writeFileSync(path, text);
+    }
+  }
+}

@@ -1,0 +1,116 @@
+// Everything that the page generator, the page and the engine tell each other. The page never parses C# or English.
+
+/** Raise this, and PageData.ContractVersion in C#, for a change that an older page or engine would misread. */
+export const CONTRACT_VERSION = 1;
+
+// The generator to the page
+
+/** The JSON in a live page's `#page-data` element. */
+export interface PageData {
+  version: number;
+  /** The page's path within the book, such as `07-consensus.html`. */
+  page: string;
+  cells: CellData[];
+}
+
+export interface CellData {
+  /** The cell's ID in the notebook. */
+  key: string;
+  /** Changes whenever the book's code for this cell does. */
+  hash: string;
+  symbols: CellSymbols;
+  /** Earlier cells whose variables this one changed in the published run. Absent if that wasn't recorded. */
+  mutates?: string[];
+}
+
+/** What a cell declares and uses, according to Roslyn. It depends only on the cell's own code. */
+export interface CellSymbols {
+  declares: Declaration[];
+  /** Names that the cell mentions but doesn't define. They come from earlier cells or from libraries. */
+  uses: string[];
+  /** Namespaces that it imports for all later cells. */
+  usings: string[];
+  /** It affects later cells that don't name it, as `#!import` and extension methods do. */
+  isGlobal: boolean;
+  /** It can see every earlier cell, as `#!who` does. */
+  usesEverything: boolean;
+  /** It changes state outside the notebook's variables, such as a file or a library's static property. */
+  hasSideEffects: boolean;
+}
+
+export interface Declaration {
+  name: string;
+  /** A variable hides earlier declarations of its name. Functions and generic types can overload them. */
+  kind: "variable" | "function" | "type";
+  /** It is a variable other than a constant, or a type with static fields. */
+  hasState: boolean;
+  /** Top-level names that the declaration mentions, including those in the same cell. */
+  uses: string[];
+  hasSideEffects: boolean;
+}
+
+// The page to the engine
+
+export interface StartMessage {
+  type: "start";
+  version?: number;
+  /** The text of the last `progress` message from an earlier engine. */
+  progress?: string | null;
+}
+
+/** Runs a cell. The engine keeps the cells that it has run on a stack, and each sees the ones below it. */
+export interface RunMessage {
+  type: "run";
+  /** Any number; it is repeated in the responses. */
+  run: number;
+  /** What errors call the cell. */
+  name: string;
+  code: string;
+  /** How many cells to keep on the stack first. Default: all. */
+  keep?: number;
+  /** Namespaces imported by the cells above, whether or not they have run. */
+  usings?: string[];
+  /** Stack positions of the cells whose variables should be checked for changes. */
+  watch?: number[];
+}
+
+/** Questions that the engine answers without running anything, by name. */
+export interface Queries {
+  analyze: { input: { code: string }; output: CellSymbols };
+}
+
+export interface QueryMessage<Name extends keyof Queries = keyof Queries> {
+  type: "query";
+  id: number;
+  name: Name;
+  input: Queries[Name]["input"];
+}
+
+export type PageMessage = StartMessage | RunMessage | QueryMessage;
+
+// The engine to the page
+
+export interface RunResult {
+  ok: boolean;
+  /** Why the cell can't run in a browser. */
+  unsupported?: string | undefined;
+  milliseconds: number;
+  /** The watched stack positions whose variables changed, or may have. */
+  mutated: number[];
+}
+
+export type EngineMessage =
+  | { type: "loading"; loaded: number; total: number }
+  | { type: "ready"; version: number }
+  /** One output as HTML. It isn't sanitized, so the page's content security policy must block scripts. */
+  | { type: "output"; run: number; html: string; id?: string }
+  | { type: "update"; id: string; html: string }
+  | { type: "clear" }
+  | ({ type: "done"; run: number } & RunResult)
+  | { type: "answer"; id: number; output: Queries[keyof Queries]["output"] }
+  /** A query failed, but the engine is still usable. */
+  | { type: "refused"; id: number; message: string }
+  /** The contents of the progress file, after an exercise was solved. */
+  | { type: "progress"; text: string }
+  /** The engine didn't start, or has exited. */
+  | { type: "failed"; message: string };

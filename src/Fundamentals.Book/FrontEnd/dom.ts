@@ -1,0 +1,29 @@
+export type Content = string | Node;
+
+/** Creates an element. Strings among the children stay text. */
+export function element<Tag extends keyof HTMLElementTagNameMap>(
+  tag: Tag,
+  properties: Partial<HTMLElementTagNameMap[Tag]> = {},
+  ...children: Content[]
+): HTMLElementTagNameMap[Tag] {
+  const created = Object.assign(document.createElement(tag), properties);
+  created.append(...children);
+  return created;
+}
+
+export function button(
+  text: string,
+  onClick: () => void,
+  properties: Partial<HTMLButtonElement> = {},
+): HTMLButtonElement {
+  const created = element("button", { type: "button", ...properties }, text);
+  created.addEventListener("click", onClick);
+  return created;
+}
+
+/** Finds an element that the page generator always writes. */
+export function required<Found extends Element = HTMLElement>(parent: ParentNode, selector: string): Found {
+  const found = parent.querySelector<Found>(selector);
+  if (!found) throw new Error(`The page has no ${selector}.`);
+  return found;
+}

@@ -1,0 +1,29 @@
+// The Run button, its keyboard shortcuts, and starting the engine before it's needed.
+import type { LiveCell } from "./cell";
+import type { Notebook } from "./notebook";
+import type { Runner } from "./runner";
+
+export function addRunControls(notebook: Notebook, runner: Runner): void {
+  notebook.forEachCell((cell) => {
+    cell.runButton.addEventListener("click", () => {
+      if (cell.isQueued) return runner.stop();
+      runner.run(cell);
+      window.book.askGuess(cell.root);
+    });
+    // Captured, because the editor has its own meaning for Ctrl+Enter.
+    cell.root.addEventListener("keydown", (event) => runOnShortcut(cell, event), { capture: true });
+  });
+  document.addEventListener("focusin", ({ target }) => {
+    if ((target as Element).closest(".cm-editor, .guess")) runner.warmUp();
+  });
+
+  function runOnShortcut(cell: LiveCell, event: KeyboardEvent): void {
+    if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey || event.shiftKey)) return;
+    if ((event.target as Element).closest(".guess")) return;
+    event.preventDefault();
+    event.stopPropagation();
+    runner.run(cell);
+    if (window.book.askGuess(cell.root) || !event.shiftKey) return;
+    notebook.cells[notebook.cells.indexOf(cell) + 1]?.runButton.focus();
+  }
+}

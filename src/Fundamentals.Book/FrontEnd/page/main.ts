@@ -1,0 +1,2 @@
+// Features of every page, including pages opened from disk.
+export {};

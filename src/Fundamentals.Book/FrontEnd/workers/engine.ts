@@ -1,0 +1,81 @@
+// Hosts one C# session and speaks the contract for it. The page stops a cell by terminating this worker.
+import {
+  CONTRACT_VERSION,
+  type EngineMessage, type PageMessage, type Queries, type QueryMessage, type RunMessage,
+} from "../contract";
+import { dotnet } from "./_framework/dotnet.js";
+import { downloadLibraries } from "./libraries";
+import { startSqlite } from "./Sqlite/connections.js";
+
+/** The exports of Engine.cs. */
+interface Session {
+  StartAsync(libraries: string[], name: string, progress: string | null): Promise<void>;
+  RunAsync(run: number, name: string, code: string, keep: number, usings: string[], watch: number[]): Promise<boolean>;
+  Query(name: string, inputJson: string): string;
+}
+
+let session: Promise<Session> | undefined;
+let queue = Promise.resolve();
+/** What the running cell has reported about itself. */
+let report: { unsupported?: string; mutated: number[] } = { mutated: [] };
+
+const send = (message: EngineMessage): void => self.postMessage(message);
+const messageOf = (error: unknown): string => error instanceof Error ? error.message : String(error);
+const fail = (error: unknown): void => send({ type: "failed", message: messageOf(error) });
+
+const callbacks = {
+  output: (run: number, html: string, id: string | null) => send({ type: "output", run, html, ...id && { id } }),
+  update: (id: string, html: string) => send({ type: "update", id, html }),
+  clear: () => send({ type: "clear" }),
+  progress: (text: string) => send({ type: "progress", text }),
+  unsupported: (reason: string) => { report.unsupported = reason; },
+  mutated: (position: number) => { report.mutated.push(position); },
+};
+
+async function start(progress: string | null): Promise<Session> {
+  const files = await downloadLibraries((loaded, total) => send({ type: "loading", loaded, total }));
+  const headers = { "Content-Type": "application/wasm" };
+  const runtime = await dotnet
+    .withModuleConfig({ onAbort: fail, onExit: (code) => fail(`The .NET runtime exited (${code}).`) })
+    .withResourceLoader((_, name) => files.has(name) ? Promise.resolve(new Response(files.get(name), { headers })) : null)
+    .create();
+  // A copy, or SQLite would keep the whole download alive.
+  runtime.setModuleImports("sqlite", await startSqlite(files.get("sqlite3.wasm")!.slice()));
+  runtime.setModuleImports("worker", callbacks);
+
+  const { mainAssemblyName, resources } = runtime.getConfig();
+  const exports = await runtime.getAssemblyExports(mainAssemblyName) as { Fundamentals: { Browser: { Engine: Session } } };
+  const { Engine } = exports.Fundamentals.Browser;
+  const libraries = [...resources.coreAssembly ?? [], ...resources.assembly].map(({ name }) => name);
+  // Output IDs start with this name, so that they differ from those of an earlier session on the same page.
+  await Engine.StartAsync(libraries, `live-${Date.now().toString(36)}`, progress);
+  files.clear();
+  send({ type: "ready", version: CONTRACT_VERSION });
+  return Engine;
+}
+
+async function runCell(engine: Session, { run, name, code, keep, usings, watch }: RunMessage): Promise<void> {
+  const started = performance.now();
+  report = { mutated: [] };
+  const ok = await engine.RunAsync(run, name, code, keep ?? -1, usings ?? [], watch ?? []);
+  send({ type: "done", run, ok, ...report, milliseconds: performance.now() - started });
+}
+
+function answer(engine: Session, { id, name, input }: QueryMessage): void {
+  try {
+    const output = JSON.parse(engine.Query(name, JSON.stringify(input))) as Queries[typeof name]["output"];
+    send({ type: "answer", id, output });
+  } catch (error) {
+    send({ type: "refused", id, message: messageOf(error) });
+  }
+}
+
+async function handle(message: PageMessage): Promise<void> {
+  const engine = await (session ??= start(message.type === "start" ? message.progress ?? null : null));
+  if (message.type === "run") await runCell(engine, message);
+  if (message.type === "query") answer(engine, message);
+}
+
+self.addEventListener("message", ({ data }: MessageEvent<PageMessage>) => {
+  queue = queue.then(() => handle(data)).catch(fail);
+});

@@ -1,0 +1,89 @@
+using System.Security.Cryptography;
+using System.Text;
+using System.Text.Json;
+using Fundamentals.Charts;
+using Fundamentals.Notebooks.Documents;
+
+namespace Fundamentals.Book.Pages;
+
+/// <summary>The files that all pages share: one stylesheet, scripts, plotly.js as Plotly.NET brings it along, and for live pages the engine that runs their cells.</summary>
+internal static class BookAssets
+{
+    /// <summary>The folder of a live book that holds the engine.</summary>
+    public const string EngineFolder = "live";
+
+    /// <summary>The script of the engine that a page starts.</summary>
+    public const string EngineFile = "worker.js";
+
+    private const string Stylesheet = "book.css";
+    private const string PlotlyFile = "plotly.min.js";
+
+    // Serves the book where there is no network; a browser lets it do so for the files beside and below it only.
+    private const string OfflineFile = "offline.js";
+
+    private static readonly string[] Scripts = ["settings.js", "book.js", "guesses.js", "work.js", "page.js", "story.js", "charts.js"];
+    private static readonly string[] LiveScripts = ["cells.js", "editor.js"];
+
+    /// <summary>Writes them to the book's folder <c>assets</c>, and the engine to <see cref="EngineFolder"/>.</summary>
+    public static void Write(BookPlan plan)
+    {
+        var engine = plan.Engine;
+        var folder = Path.Combine(plan.OutputFolder, "assets");
+        var stylesheet = Path.Combine(folder, Stylesheet);
+        string[] scripts = engine is null ? Scripts : [.. Scripts, .. LiveScripts];
+
+        // What others made is written as they have it; the stylesheet, which comes first, says whose the folder is.
+        string[] files = [Stylesheet, PlotlyFile, .. scripts, .. engine is null ? (string[])[] : [$"../{OfflineFile}", $"../{EngineFolder}"]];
+        foreach (var file in files)
+            OwnFile.Require("--output", Path.GetFullPath(file, folder), marked: stylesheet);
+        foreach (var file in scripts.Prepend(Stylesheet))
+            AtomicFile.Write(Path.Combine(folder, file), Read(file));
+        AtomicFile.Write(Path.Combine(folder, PlotlyFile), Encoding.UTF8.GetBytes(PlotlyJs.Source));
+        if (engine is null)
+            return;
+        string[] kept = [BookPlan.IndexFile, .. plan.Pages.Select(page => page.File), .. files.Where(file => !file.StartsWith('.')).Select(file => $"assets/{file}")];
+        if (plan.Glossary is { } glossary)
+            kept = [.. kept, glossary.File];
+        var offline = ReadText(OfflineFile).Replace("{build}", BuildOf(engine)).Replace("{files}", JsonSerializer.Serialize(kept));
+        AtomicFile.Write(Path.Combine(plan.OutputFolder, OfflineFile), Encoding.UTF8.GetBytes(offline));
+        CopyEngine(engine, Path.Combine(plan.OutputFolder, EngineFolder));
+    }
+
+    /// <summary>Reads a text that stands inside pages.</summary>
+    public static string ReadText(string name) => Encoding.UTF8.GetString(Read(name));
+
+    // A name that changes with any file of the engine.
+    private static string BuildOf(string engine)
+    {
+        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
+        foreach (var file in Directory.EnumerateFiles(engine, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
+        {
+            hash.AppendData(Encoding.UTF8.GetBytes(Path.GetRelativePath(engine, file)));
+            hash.AppendData(File.ReadAllBytes(file));
+        }
+
+        return Convert.ToHexStringLower(hash.GetHashAndReset());
+    }
+
+    // Anew, since the files of another build have other names.
+    private static void CopyEngine(string from, string to)
+    {
+        if (Directory.Exists(to))
+            Directory.Delete(to, recursive: true);
+        foreach (var file in Directory.EnumerateFiles(from, "*", SearchOption.AllDirectories))
+        {
+            var copy = Path.Combine(to, Path.GetRelativePath(from, file));
+            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
+            File.Copy(file, copy);
+        }
+    }
+
+    private static byte[] Read(string name)
+    {
+        using var resource = typeof(BookAssets).Assembly.GetManifestResourceStream(name)
+            ?? throw new InvalidOperationException($"The program was built without its file {name}.");
+        var bytes = new byte[resource.Length];
+        resource.ReadExactly(bytes);
+        return bytes;
+    }
+}

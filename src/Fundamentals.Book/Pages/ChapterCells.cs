@@ -1,0 +1,70 @@
+using System.Globalization;
+using System.Text;
+
+namespace Fundamentals.Book.Pages;
+
+/// <summary>
+/// The cells of a chapter one after another. An exercise is a section of its own: from its heading to the cell with its
+/// check, or to the next heading. The answer to a question, which a reader may fold until there is a guess, begins with
+/// the first output after it and goes on to the next heading: what comes in between speaks of it.
+/// </summary>
+/// <param name="foldsAnswers">Whether answers may be folded at all.</param>
+internal sealed class ChapterCells(bool foldsAnswers = true)
+{
+    private readonly StringBuilder _html = new();
+    private bool _isInExercise;
+    private bool _isAsked;
+    private int _answers;
+
+    /// <summary>Adds a cell of text.</summary>
+    public void AddText(IEnumerable<MarkdownPart> parts)
+    {
+        foreach (var part in parts)
+        {
+            if (part.Slug is not null)
+                EndSection();
+            if (part.IsExercise)
+            {
+                _html.Append(CultureInfo.InvariantCulture, $"<section class=\"exercise\" aria-labelledby=\"{Html.Escape(part.Slug!)}\">\n");
+                _isInExercise = true;
+            }
+
+            _html.Append(CultureInfo.InvariantCulture, $"<div class=\"prose\">\n{part.Html}</div>\n");
+            _isAsked |= part.Asks && foldsAnswers;
+        }
+    }
+
+    /// <summary>Adds a cell of code.</summary>
+    /// <param name="cell">The cell.</param>
+    /// <param name="endsExercise">Whether it is the one with the check of an exercise.</param>
+    public void AddCode(CodeCell cell, bool endsExercise)
+    {
+        var answers = _isAsked && cell.Outputs.Length > 0;
+        _html.Append(cell.ToHtml(answers));
+        if (answers)
+        {
+            _html.Append("<div class=\"folded\">\n");
+            _answers++;
+            _isAsked = false;
+        }
+
+        if (endsExercise)
+            EndSection();
+    }
+
+    /// <summary>Gets all cells.</summary>
+    public string ToHtml()
+    {
+        EndSection();
+        return _html.ToString();
+    }
+
+    private void EndSection()
+    {
+        for (; _answers > 0; _answers--)
+            _html.Append("</div>\n");
+        if (_isInExercise)
+            _html.Append("</section>\n");
+        (_isInExercise, _isAsked) = (false, false);
+    }
+}

@@ -1,0 +1,97 @@
+using System.Collections.Immutable;
+using System.Globalization;
+using Fundamentals.Notebooks.Documents;
+
+namespace Fundamentals.Book.Pages;
+
+/// <summary>A written page and what was noticed on the way.</summary>
+/// <param name="Html">The page.</param>
+/// <param name="Sources">Source files and documents that the page links to, and the pages of the book that show them.</param>
+/// <param name="Problems">What is wrong with the text, to be read after its name: "links to a.md, which is not there".</param>
+internal sealed record RenderedPage(string Html, IReadOnlyDictionary<string, string> Sources, ImmutableArray<string> Problems);
+
+/// <summary>Renders a notebook that has run as a page.</summary>
+/// <param name="plan">The book.</param>
+/// <param name="page">The page to write.</param>
+/// <param name="run">The notebook with its outputs, and how its run ended.</param>
+internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun run)
+{
+    private const string ExerciseTag = "exercise";
+
+    public async Task<RenderedPage> RenderAsync(CodeHighlighter highlighter)
+    {
+        var code = await HighlightAsync(highlighter);
+        var links = new LinkResolver(plan, page.File, page.Notebook);
+        var markdown = new MarkdownHtml(links, code);
+        var outputs = new OutputHtml(SafeHtml.Of, text => markdown.Render(text));
+        // Nobody is to look for the cell that failed.
+        var cells = new ChapterCells(foldsAnswers: run.Failure is null);
+        foreach (var (index, cell) in run.Document.Cells.Index())
+        {
+            if (cell.Kind == CellKind.Markdown)
+                cells.AddText(markdown.RenderParts(cell.Source, cell));
+            else if (cell.Kind == CellKind.Code && !string.IsNullOrWhiteSpace(cell.Source))
+                cells.AddCode(Rendered(cell, index), endsExercise: cell.HasTag(ExerciseTag));
+        }
+
+        var body = $"""
+            <div class="layout">
+            {PageContents.Render(markdown.Headings)}
+            <main id="main">
+            <article>
+            {Number()}{FailureNotice()}{cells.ToHtml()}</article>
+            {new PageNavigation(plan).Render(page)}
+            </main>
+            </div>
+            {(plan.Engine is not null ? Notebook() + PageData.Of(page, run.Document).ToHtml() : string.Empty)}
+            """;
+        return new RenderedPage(PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, AbilitiesWith(outputs)), links.Sources, markdown.Problems);
+
+        CodeCell Rendered(Cell cell, int index) => new(
+            CodeCell.KeyOf(cell, index), cell.ExecutionCount, code[cell.Source], cell.HasTag(CodeCell.HideInputTag), string.Concat(cell.Outputs.Select(outputs.Render)))
+        {
+            Guesses = CodeCell.GuessesOf(cell),
+        };
+    }
+
+    // A cell that runs on the page may draw where none did before.
+    private PageAbilities AbilitiesWith(OutputHtml outputs) =>
+        (plan.Engine is not null ? PageAbilities.Live | PageAbilities.Charts : PageAbilities.None)
+        | (outputs.ChartCount > 0 ? PageAbilities.Charts : PageAbilities.None)
+        | (outputs.HasCompiledCharts ? PageAbilities.CompiledCharts : PageAbilities.None);
+
+    // What a reader may change, run and take home: the notebook without what it put out.
+    private string Notebook()
+    {
+        var cells = run.Document.Cells.Select(cell => cell.Kind == CellKind.Code ? cell.WithOutputs([], executionCount: null) : cell);
+        return $"<script type=\"application/json\" id=\"notebook\">{Html.EscapeJson(run.Document.WithCells(cells).ToJson())}</script>\n";
+    }
+
+    private async Task<Dictionary<string, string>> HighlightAsync(CodeHighlighter highlighter)
+    {
+        var folder = Path.GetDirectoryName(page.Notebook)!;
+        var cells = run.Document.Cells.Where(cell => cell.Kind == CellKind.Code).Select(cell => cell.Source).ToArray();
+        var blocks = run.Document.Cells.Where(cell => cell.Kind == CellKind.Markdown).SelectMany(cell => MarkdownHtml.CodeBlocks(cell.Source));
+        string[] all = [.. cells.Concat(blocks)];
+        var coloured = await highlighter.HighlightAllAsync(all, NotebookDirectives.ReadImports(cells, folder), folder);
+        var byText = new Dictionary<string, string>(StringComparer.Ordinal);
+        foreach (var (text, html) in all.Zip(coloured))
+            byText.TryAdd(text, html);
+        return byText;
+    }
+
+    private string Number() => page.Number is null ? string.Empty : $"<p class=\"chapter-number\">Chapter {page.Number}</p>\n";
+
+    private string FailureNotice()
+    {
+        if (run.Failure is not { } failure)
+            return string.Empty;
+        var place = failure.Error.Line is { } line
+            ? string.Create(CultureInfo.InvariantCulture, $"cell {failure.CellNumber}, line {line}")
+            : string.Create(CultureInfo.InvariantCulture, $"cell {failure.CellNumber}");
+        return $"""
+            <p class="failure" role="alert">This notebook stopped at <a href="#cell-{failure.CellNumber}">{place}</a>: {Html.Escape(failure.Error.Name)}. Later cells were not run.</p>
+
+            """;
+    }
+}

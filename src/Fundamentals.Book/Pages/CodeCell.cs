@@ -1,0 +1,76 @@
+using System.Globalization;
+using System.Text.Json;
+using System.Text.Json.Nodes;
+using Fundamentals.Notebooks.Documents;
+
+namespace Fundamentals.Book.Pages;
+
+/// <summary>A cell of code on a page.</summary>
+/// <param name="Key">What scripts know it by, on this page and in the notebook.</param>
+/// <param name="Number">The number it was run as, or null.</param>
+/// <param name="Code">Its code in colours.</param>
+/// <param name="IsHidden">Whether its code is shown on demand only.</param>
+/// <param name="Outputs">What it put out, as HTML; empty for nothing.</param>
+internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHidden, string Outputs)
+{
+    /// <summary>The tag of cells whose code is shown on demand.</summary>
+    public const string HideInputTag = "hide-input";
+
+    /// <summary>Gets the guesses to pick from, where the text asks what it will put out.</summary>
+    public IReadOnlyList<string> Guesses { get; init; } = [];
+
+    private string Name => Number is null ? "Code, not run" : string.Create(CultureInfo.InvariantCulture, $"Cell {Number}");
+
+    /// <summary>Gets what scripts know a cell of a notebook by.</summary>
+    /// <param name="cell">The cell.</param>
+    /// <param name="index">Its place among all cells, from 0.</param>
+    public static string KeyOf(Cell cell, int index) => cell.Id ?? index.ToString(CultureInfo.InvariantCulture);
+
+    /// <summary>Gets the texts that a cell of a notebook lists as <c>guesses</c> in its metadata.</summary>
+    public static IReadOnlyList<string> GuessesOf(Cell cell) => cell.Metadata["guesses"] is JsonArray guesses
+        ? [.. guesses.Where(guess => guess?.GetValueKind() is JsonValueKind.String or JsonValueKind.Number).Select(guess => guess!.ToString())]
+        : [];
+
+    /// <summary>Renders it.</summary>
+    /// <param name="answersQuestion">Whether the text before it asks what it will put out.</param>
+    public string ToHtml(bool answersQuestion)
+    {
+        var anchor = Number is null ? string.Empty : string.Create(CultureInfo.InvariantCulture, $" id=\"cell-{Number}\"");
+        var label = Number is null
+            ? "<span class=\"label\">not run</span>"
+            : string.Create(CultureInfo.InvariantCulture, $"<a class=\"label\" href=\"#cell-{Number}\" aria-label=\"Link to {Name}\">{Number}</a>");
+        var input = $"<div class=\"code\"><pre><code>{Code}</code></pre></div>";
+        if (IsHidden)
+            input = $"<details class=\"hidden-input\"><summary>Show the code</summary>{input}</details>";
+        var results = Outputs.Length == 0
+            ? string.Empty
+            : $"<div class=\"outputs{(answersQuestion ? " folded" : string.Empty)}\" role=\"group\" aria-label=\"Output of {Name}\">\n{Outputs}</div>\n";
+        return $"""
+            <div class="cell" role="group"{anchor} data-key="{Html.Escape(Key)}" aria-label="{Name}">
+            {label}
+            {input}
+            <div class="tools"></div>
+            {(answersQuestion ? Question() : string.Empty)}{results}</div>
+
+            """;
+    }
+
+    // Shown by the page's script; without it the answer is there at once.
+    private string Question()
+    {
+        var id = Html.Escape($"guess-{Key}");
+        var buttons = string.Concat(Guesses.Select(guess => $"<button type=\"button\">{Html.Escape(guess)}</button>"));
+        var (picks, placeholder) = Guesses.Count == 0
+            ? (string.Empty, string.Empty)
+            : ($"<div class=\"picks\" role=\"group\" aria-label=\"Pick a guess\">{buttons}</div>\n", " placeholder=\"or in your own words\"");
+        return $"""
+            <form class="guess">
+            <label for="{id}">What do you expect?</label>
+            {picks}<input id="{id}"{placeholder} name="guess" maxlength="500" autocomplete="off" enterkeyhint="done">
+            <button class="compare">Compare</button>
+            <span><button type="button" class="show">Show the answer</button> <button type="button" class="always">Never ask</button></span>
+            </form>
+
+            """;
+    }
+}

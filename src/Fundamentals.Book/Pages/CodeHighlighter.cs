@@ -1,0 +1,161 @@
+using System.Globalization;
+using System.Text;
+using System.Text.RegularExpressions;
+using Fundamentals.Notebooks.Display;
+using Fundamentals.Notebooks.Documents;
+using Fundamentals.Notebooks.Language;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.Classification;
+using Microsoft.CodeAnalysis.Text;
+
+namespace Fundamentals.Book.Pages;
+
+/// <summary>
+/// Colours C# the way an editor does, by Roslyn's own classifier: it knows types and methods by what they are, not by
+/// how they look, because it sees what the code refers to. Code on which Roslyn would not end, or end the process, stays
+/// without colours.
+/// </summary>
+internal sealed class CodeHighlighter : IDisposable
+{
+    private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
+
+    private static readonly Lazy<MetadataReference[]> Framework = new(() =>
+        [.. ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!)
+            .Split(Path.PathSeparator)
+            .Where(path => Path.GetFileName(path).StartsWith("System.", StringComparison.Ordinal))
+            .Append(typeof(MimeBundle).Assembly.Location)
+            .Select(path => MetadataReference.CreateFromFile(path))]);
+
+    private readonly AdhocWorkspace _workspace = new();
+
+    /// <summary>Gets how much processor time the colours of one text may take: some code has Roslyn compute for years.</summary>
+    public TimeSpan Limit { get; init; } = TimeSpan.FromMinutes(1);
+
+    /// <summary>Colours a source file, in the light of the other files of its project.</summary>
+    /// <param name="code">The file's text.</param>
+    /// <param name="path">The file's full path.</param>
+    public async Task<string> HighlightFileAsync(string code, string path)
+    {
+        ArgumentNullException.ThrowIfNull(code);
+        var folder = Path.GetDirectoryName(path)!;
+        if (Path.GetExtension(path) == ".csx")
+            return (await HighlightAllAsync([code], NotebookDirectives.ReadImports([code], folder), folder))[0];
+        var document = NewDocument(code, folder, SourceCodeKind.Regular);
+        var project = document.Project.AddDocument("usings.cs", SourceText.From(SessionUsings.AsGlobalUsings)).Project;
+        foreach (var other in ProjectFiles.Beside(path).Where(InputFile.HasContent))
+        {
+            if (InputFile.ReadText(other) is var text && CodeNesting.IsHarmless(text))
+                project = project.AddDocument(Path.GetFileName(other), SourceText.From(text)).Project;
+        }
+
+        var coloured = await ClassifyAsync(project.GetDocument(document.Id)!, new TextSpan(0, code.Length));
+        return Render(code, new TextSpan(0, code.Length), coloured);
+    }
+
+    /// <summary>Colours the cells of a notebook, each in the light of the ones before it.</summary>
+    /// <param name="cells">The cells' code.</param>
+    /// <param name="prelude">Code that runs before them, such as what they import.</param>
+    /// <param name="folder">The folder that <c>#r</c> starts from.</param>
+    /// <returns>HTML for each cell, to stand inside a <c>code</c> element.</returns>
+    public async Task<IReadOnlyList<string>> HighlightAllAsync(IReadOnlyList<string> cells, string prelude, string folder)
+    {
+        ArgumentNullException.ThrowIfNull(cells);
+        var (text, starts) = Join(cells, prelude);
+        var document = NewDocument(Mask(text), folder, SourceCodeKind.Script);
+        var coloured = await ClassifyAsync(document, TextSpan.FromBounds(prelude.Length, text.Length));
+        return [.. cells.Select((cell, i) => Render(text, TextSpan.FromBounds(starts[i], starts[i] + cell.Length), coloured))];
+    }
+
+    public void Dispose() => _workspace.Dispose();
+
+    private async Task<(TextSpan Span, string? Class)[]> ClassifyAsync(Document document, TextSpan part)
+    {
+        if (!CodeNesting.IsHarmless((await document.GetTextAsync()).ToString()))
+            return [];
+        return [.. (await SpansAsync(document, part))
+            .Where(span => !ClassificationTypeNames.AdditiveTypeNames.Contains(span.ClassificationType))
+            .Select(span => (span.TextSpan, Class: CodeClasses.Of(span.ClassificationType)))
+            .Where(span => span.Class is not null)
+            .OrderBy(span => span.TextSpan.Start)];
+    }
+
+    private async Task<IEnumerable<ClassifiedSpan>> SpansAsync(Document document, TextSpan part)
+    {
+        using var stop = new CancellationTokenSource();
+        var start = Environment.CpuUsage.TotalTime;
+        var work = Task.Run(() => Classifier.GetClassifiedSpansAsync(document, part, stop.Token));
+        while (await Task.WhenAny(work, Task.Delay(Pause)) != work)
+        {
+            if (Environment.CpuUsage.TotalTime - start <= Limit)
+                continue;
+            // Not waited for: where it does not look at the token, it goes on until the program ends.
+            await stop.CancelAsync();
+            return [];
+        }
+
+        try
+        {
+            return await work;
+        }
+        catch (InsufficientExecutionStackException)
+        {
+            return [];
+        }
+    }
+
+    private static (string Text, int[] Starts) Join(IReadOnlyList<string> cells, string prelude)
+    {
+        var text = new StringBuilder(prelude);
+        var starts = new int[cells.Count];
+        for (var i = 0; i < cells.Count; i++)
+        {
+            starts[i] = text.Append('\n').Length;
+            text.Append(cells[i]);
+        }
+
+        return (text.Append('\n').ToString(), starts);
+    }
+
+    // The session's own directives are not C#; as comments of the same length they keep every position.
+    private static string Mask(string text) =>
+        NotebookDirectives.Load().Replace(NotebookDirectives.Import().Replace(text, AsComment), AsComment);
+
+    private static string AsComment(Match directive) => "//" + directive.Value[2..];
+
+    private static string Render(string text, TextSpan cell, (TextSpan Span, string? Class)[] coloured)
+    {
+        var html = new StringBuilder(cell.Length * 2);
+        var at = cell.Start;
+        foreach (var (span, name) in coloured)
+        {
+            if (span.End <= at || span.Start >= cell.End)
+                continue;
+            var start = Math.Max(span.Start, at);
+            var end = Math.Min(span.End, cell.End);
+            html.Append(Html.Escape(text[at..start]));
+            html.Append(CultureInfo.InvariantCulture, $"<span class=\"{name}\">{Html.Escape(text[start..end])}</span>");
+            at = end;
+        }
+
+        return html.Append(Html.Escape(text[at..cell.End])).ToString();
+    }
+
+    private Document NewDocument(string text, string folder, SourceCodeKind kind)
+    {
+        var options = new CSharpCompilationOptions(
+            OutputKind.DynamicallyLinkedLibrary,
+            metadataReferenceResolver: new ReadableReferences(folder),
+            usings: SessionUsings.Names);
+        var project = ProjectInfo.Create(
+            ProjectId.CreateNewId(), VersionStamp.Default, "page", "page", LanguageNames.CSharp,
+            compilationOptions: options,
+            parseOptions: new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None, kind),
+            metadataReferences: Framework.Value);
+        var document = DocumentInfo.Create(
+            DocumentId.CreateNewId(project.Id), "page.cs", sourceCodeKind: kind,
+            loader: TextLoader.From(TextAndVersion.Create(SourceText.From(text), VersionStamp.Default)));
+        var solution = _workspace.CurrentSolution.AddProject(project).AddDocument(document);
+        return solution.GetDocument(document.Id)!;
+    }
+}

@@ -1,0 +1,18 @@
+namespace Fundamentals.Book.Pages;
+
+/// <summary>What a page can do besides being read.</summary>
+[Flags]
+internal enum PageAbilities
+{
+    /// <summary>Nothing.</summary>
+    None = 0,
+
+    /// <summary>It draws charts.</summary>
+    Charts = 1,
+
+    /// <summary>One of its charts can be drawn only where scripts may make code of text.</summary>
+    CompiledCharts = 2,
+
+    /// <summary>It runs its cells, with the engine in the book's folder <see cref="BookAssets.EngineFolder"/>.</summary>
+    Live = 4,
+}

@@ -1,0 +1,62 @@
+using System.Text.Json;
+using System.Text.Json.Serialization;
+using Fundamentals.Notebooks.Dependencies;
+using Fundamentals.Notebooks.Documents;
+using Fundamentals.Notebooks.Language;
+
+namespace Fundamentals.Book.Pages;
+
+/// <summary>What a live page knows about its cells before the engine starts. See FrontEnd/contract.ts.</summary>
+/// <param name="Version">The version of the contract.</param>
+/// <param name="Page">The page's path within the book.</param>
+/// <param name="Cells">Its code cells, from top to bottom.</param>
+internal sealed record PageData(int Version, string Page, IReadOnlyList<CellData> Cells)
+{
+    /// <summary>The same as <c>CONTRACT_VERSION</c> in contract.ts.</summary>
+    public const int ContractVersion = 1;
+
+    // Some code keeps Roslyn busy for years.
+    private static readonly TimeSpan AnalysisLimit = TimeSpan.FromMinutes(1);
+
+    private static readonly JsonSerializerOptions Json =
+        new(JsonSerializerDefaults.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
+
+    /// <summary>Analyzes a notebook.</summary>
+    public static PageData Of(PlannedPage page, NotebookDocument notebook)
+    {
+        var mutations = MutationRecord.Read(notebook);
+        var cells =
+            from entry in notebook.Cells.Index()
+            let code = entry.Item.Source
+            where entry.Item.Kind == CellKind.Code && !string.IsNullOrWhiteSpace(code)
+            let key = CodeCell.KeyOf(entry.Item, entry.Index)
+            select new CellData(key, MutationRecord.HashOf(code), Analyze(code), mutations?[key].ToList());
+        return new PageData(ContractVersion, page.File, [.. cells]);
+    }
+
+    /// <summary>Renders it as a script element.</summary>
+    public string ToHtml() =>
+        $"<script type=\"application/json\" id=\"page-data\">{Html.EscapeJson(JsonSerializer.Serialize(this, Json))}</script>\n";
+
+    private static CellAnalysis Analyze(string code)
+    {
+        using var limit = new CancellationTokenSource(AnalysisLimit);
+        try
+        {
+            return CodeNesting.IsHarmless(code)
+                ? Task.Run(() => CellAnalyzer.Analyze(code, limit.Token)).WaitAsync(limit.Token).GetAwaiter().GetResult()
+                : CellAnalysis.Unknown;
+        }
+        catch (Exception e) when (e is OperationCanceledException or InsufficientExecutionStackException)
+        {
+            return CellAnalysis.Unknown;
+        }
+    }
+}
+
+/// <summary>One code cell of a live page.</summary>
+/// <param name="Key">The cell's ID.</param>
+/// <param name="Hash">A hash of its code.</param>
+/// <param name="Symbols">What it declares and uses.</param>
+/// <param name="Mutates">The cells whose variables it changed in the published run, or null if that wasn't recorded.</param>
+internal sealed record CellData(string Key, string Hash, CellAnalysis Symbols, IReadOnlyList<string>? Mutates);
