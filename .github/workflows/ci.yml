@@ -31,6 +31,9 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           global-json-file: global.json
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
       - uses: mamba-org/setup-micromamba@v2
         if: github.event_name == 'schedule'
       - run: ${{ github.event_name == 'schedule' && '.ci/full' || '.ci/run' }}

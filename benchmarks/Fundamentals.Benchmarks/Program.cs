@@ -45,6 +45,9 @@ switch (args)
     case ["partitioners"]:
         PartitionerCosts.Print();
         return;
+    case ["exercises", var chromium, var book, .. var notebooks]:
+        await ExerciseCosts.PrintAsync(chromium, new Uri(book), notebooks);
+        return;
     case ["live", var chromium, .. var notebooks]:
         await LiveCosts.PrintAsync(chromium, notebooks);
         return;

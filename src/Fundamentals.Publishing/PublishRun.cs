@@ -22,12 +22,17 @@ internal sealed class PublishRun(string folder, Artist artist, IRunReport report
     {
         var selection = NotebookSelection.Read(named, folder);
         artist.RequireProgram();
-        var failures = await Executions.ForEachAsync(selection.Documents, folder, report, execution => PublishAsync(execution, cancellationToken), cancellationToken);
+        var failures = await Executions.ForEachAsync(
+            selection.Documents, folder, report, execution => PublishAsync(execution, cancellationToken), cancellationToken, RunsInTheBook);
         foreach (var line in failures.OfType<string>())
             await error.WriteLineAsync(TerminalText.Lines(line));
         var failed = failures.Count(line => line is not null);
         await output.WriteLineAsync(failed == 0 ? $"Published: {failures.Count}." : $"Published: {failures.Count - failed} of {failures.Count}. The others are as they were.");
         return failed == 0 ? ExitCodes.Success : ExitCodes.CellFailed;
+
+        bool RunsInTheBook(NotebookDocument notebook) =>
+            selection.Repository is { } course && Path.GetDirectoryName(notebook.Path) is var parent
+            && (parent == course.Notebooks || parent == course.Solutions);
     }
 
     private async Task<string?> PublishAsync(Execution execution, CancellationToken cancellationToken)

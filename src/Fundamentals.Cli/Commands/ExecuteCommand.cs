@@ -27,7 +27,11 @@ internal static class ExecuteCommand
         {
             var order = JsonSerializer.Deserialize<WorkerOrder>(line)!;
             Environment.SetEnvironmentVariable(ProgressFile.FolderVariable, Path.GetDirectoryName(order.Result));
-            var options = new NotebookRunOptions { Progress = progress => output.WriteLine(ProgressLine.Of(progress)) };
+            var options = new NotebookRunOptions
+            {
+                Progress = progress => output.WriteLine(ProgressLine.Of(progress)),
+                RecordsMutations = order.RecordsMutations,
+            };
             var run = await NotebookRunner.RunAsync(NotebookDocument.Load(order.Notebook), options, cancellationToken);
             run.Document.Save(order.Result);
             var failure = run.Failure?.Describe(DisplayPath.Of(order.Notebook, folder));

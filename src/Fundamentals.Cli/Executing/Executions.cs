@@ -12,8 +12,10 @@ internal static class Executions
     /// <param name="report">Is told how far each has come.</param>
     /// <param name="then">What to do with each; what it returns comes back in the order of the notebooks.</param>
     /// <param name="cancellationToken">Ends all.</param>
+    /// <param name="recordsMutations">Selects the notebooks in which to note which cells mutate which. Default: none.</param>
     public static async Task<IReadOnlyList<T>> ForEachAsync<T>(
-        IReadOnlyList<NotebookDocument> documents, string folder, IRunReport report, Func<Execution, Task<T>> then, CancellationToken cancellationToken)
+        IReadOnlyList<NotebookDocument> documents, string folder, IRunReport report, Func<Execution, Task<T>> then,
+        CancellationToken cancellationToken, Predicate<NotebookDocument>? recordsMutations = null)
     {
         var results = new T[documents.Count];
         var options = new ParallelOptions { CancellationToken = cancellationToken };
@@ -23,7 +25,7 @@ internal static class Executions
             [.. documents.Select(document => DisplayPath.Of(document.Path, folder))],
             () => Parallel.ForAsync(0, workers, options, async (_, token) =>
             {
-                await using var worker = new NotebookWorker(folder);
+                await using var worker = new NotebookWorker(folder, recordsMutations);
                 for (int i; (i = Interlocked.Increment(ref taken) - 1) < documents.Count;)
                 {
                     var name = DisplayPath.Of(documents[i].Path, folder);

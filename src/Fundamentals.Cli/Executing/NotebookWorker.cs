@@ -14,7 +14,8 @@ namespace Fundamentals.Cli.Executing;
 /// compiler starts once for all. The learner's progress is neither read nor written. For one caller at a time.
 /// </summary>
 /// <param name="folder">The current folder; notebooks are named as seen from it.</param>
-internal sealed class NotebookWorker(string folder) : IAsyncDisposable
+/// <param name="recordsMutations">Selects the notebooks in which to note which cells mutate which. Default: none.</param>
+internal sealed class NotebookWorker(string folder, Predicate<NotebookDocument>? recordsMutations = null) : IAsyncDisposable
 {
     private readonly DirectoryInfo _scratch = Directory.CreateTempSubdirectory("fundamentals-execute-");
     private Process? _process;
@@ -34,7 +35,8 @@ internal sealed class NotebookWorker(string folder) : IAsyncDisposable
         var result = Path.Combine(_scratch.CreateSubdirectory((++_count).ToString(CultureInfo.InvariantCulture)).FullName, "result.ipynb");
         if (_process is null or { HasExited: true })
             Start();
-        await _process!.StandardInput.WriteLineAsync(JsonSerializer.Serialize(new WorkerOrder(document.Path, result)));
+        var order = new WorkerOrder(document.Path, result, recordsMutations?.Invoke(document) == true);
+        await _process!.StandardInput.WriteLineAsync(JsonSerializer.Serialize(order));
         await _process.StandardInput.FlushAsync(cancellationToken);
         var failure = await FailureAsync(name, progress, cancellationToken);
         var executed = failure is null ? NotebookDocument.Parse(await File.ReadAllTextAsync(result, cancellationToken), document.Path) : null;
@@ -98,7 +100,8 @@ internal sealed class NotebookWorker(string folder) : IAsyncDisposable
 /// <summary>What a worker's process is told in one line.</summary>
 /// <param name="Notebook">The full path of the notebook to run.</param>
 /// <param name="Result">The full path of the file to write it to, with its outputs.</param>
-internal sealed record WorkerOrder(string Notebook, string Result)
+/// <param name="RecordsMutations">See <see cref="NotebookRunOptions.RecordsMutations"/>.</param>
+internal sealed record WorkerOrder(string Notebook, string Result, bool RecordsMutations)
 {
     /// <summary>How the line begins in which the process says that the notebook has ended; why it failed follows as JSON, or null.</summary>
     public const string EndMark = "ended: ";

@@ -57,7 +57,16 @@ internal sealed class CellAnalyzer
             lines[index] = "";
         }
 
-        return new CellAnalyzer(string.Join('\n', lines), cancellationToken).Summarize(directives);
+        // A cell with namespaces compiles as two parts, and the first one holds the namespaces.
+        return new Dialect().Rewrite(string.Join('\n', lines))
+            .Select(part => new CellAnalyzer(part.Code, cancellationToken).Summarize(directives))
+            .Aggregate((namespaces, rest) => rest with
+            {
+                Declares = [.. namespaces.Declares, .. rest.Declares],
+                Uses = [.. namespaces.Uses.Union(rest.Uses, StringComparer.Ordinal)],
+                IsGlobal = true,
+                HasSideEffects = namespaces.HasSideEffects || rest.HasSideEffects,
+            });
     }
 
     private CellAnalysis Summarize(List<string> directives)
@@ -71,7 +80,7 @@ internal sealed class CellAnalyzer
             [.. members.Select(Describe)],
             NamesOf(_mentions.Where(mention => !mention.IsOwn).Select(mention => mention.Name)),
             [.. plainUsings.Select(directive => directive.NamespaceOrType).Where(name => !name.ContainsDiagnostics).Select(name => name.ToString())],
-            IsGlobal: imports || plainUsings.Count < _root.Usings.Count || _root.DescendantNodes().Any(ExtendsOtherCells),
+            IsGlobal: imports || plainUsings.Count < _root.Usings.Count || _root.DescendantNodes().Any(IsExtension),
             UsesEverything: imports || directives.Exists(line => line is "#!who" or "#!whos"),
             HasSideEffects: _mentions.Exists(mention => SideEffects.StartAt(mention.Name, mention.IsOwn)));
     }
@@ -112,8 +121,8 @@ internal sealed class CellAnalyzer
         _ => true,
     };
 
-    // Other cells reach these through a dot, or with no name at all.
-    private static bool ExtendsOtherCells(SyntaxNode node) =>
-        node is BaseNamespaceDeclarationSyntax or ExtensionBlockDeclarationSyntax
+    // Other cells reach an extension through a dot, or with no name at all.
+    private static bool IsExtension(SyntaxNode node) =>
+        node is ExtensionBlockDeclarationSyntax
         || (node is ParameterSyntax parameter && parameter.Modifiers.Any(SyntaxKind.ThisKeyword));
 }

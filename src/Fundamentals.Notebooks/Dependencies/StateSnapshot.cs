@@ -114,8 +114,12 @@ internal sealed class StateSnapshot
         || (value.GetType() is { IsNested: false } type && ScriptChain.IsCell(type.Assembly)
             && type.Name.StartsWith(ScriptChain.ClassPrefix, StringComparison.Ordinal));
 
+    // An exception's native pointers only describe where it was thrown.
     private static FieldInfo[] InstanceFields(Type type) =>
-        [.. type.GetFields(Declared | BindingFlags.Instance), .. type.BaseType is { } parent ? InstanceFields(parent) : []];
+    [
+        .. type.GetFields(Declared | BindingFlags.Instance).Where(field => type != typeof(Exception) || !field.FieldType.IsValueType),
+        .. type.BaseType is { } parent ? InstanceFields(parent) : [],
+    ];
 
     // Reading a static field would run its type's initializer early. The compiler's own caches have "<>" in their names.
     private static bool HasStaticState(Type type) =>

@@ -1,4 +1,5 @@
 using Chapters.Tests.Pages;
+using Fundamentals.Cli.Verifying;
 using Fundamentals.Notebooks.Documents;
 using Microsoft.Playwright;
 
@@ -17,6 +18,8 @@ public sealed class LiveChapterTests(LiveEngine engine)
         await open.Page.EvaluateAsync("window.printed = [...document.querySelectorAll('#cell-5 .outputs > *, #cell-7 .outputs > *, #cell-8 .outputs > *')]");
 
         await SolveAsync(open, "00-start-here.ipynb");
+        foreach (var cell in new[] { 8, 5, 7 })
+            await RunAsync(open, cell);
 
         // What came out as it is printed was left alone.
         Assert.True(await open.Page.EvaluateAsync<bool>("window.printed.length === 3 && window.printed.every(output => output.isConnected)"));
@@ -35,20 +38,50 @@ public sealed class LiveChapterTests(LiveEngine engine)
     [Theory]
     [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
     [Trait("Runs", "InFull")]
-    public async Task EveryPage_SolvedRunToItsEndAndBroken_WorksAlsoAfterAReloadWithoutANetwork(string notebook)
+    public async Task EveryPage_SolvedAndBroken_WorksAlsoAfterAReloadWithoutANetwork(string notebook)
     {
         var open = await engine.OpenBookAsync(Path.ChangeExtension(notebook, null));
 
         var exercise = await SolveAsync(open, notebook);
-        var last = CodeOf(notebook).Count;
-        await Cell(open, last, ".run").ClickAsync();
-        await EndedAsync(open, last);
 
-        Assert.All(await open.Page.Locator(".cell .state").AllTextContentsAsync(), state => Assert.StartsWith("Took", state, StringComparison.Ordinal));
         await AssertFitsAPhoneAsync(open);
         await EndARunawayCellAsync(open);
         await OfflineAsync(open, () => AssertProgressIsKeptAsync(open, exercise));
         Assert.Empty(open.Problems);
+    }
+
+    /// <summary>From the bottom up, a cell has only what the page thinks it needs, so a missed dependency shows.</summary>
+    [Theory]
+    [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
+    [Trait("Runs", "InFull")]
+    public async Task EveryCell_RunFromTheBottomUp_ShowsWhatIsCommitted(string notebook)
+    {
+        var open = await engine.OpenBookAsync(Path.ChangeExtension(notebook, null));
+        var cells = NotebookDocument.Load(Book.PathOf(notebook)).Cells.Where(NotebookRunner.IsRunnable).ToList();
+
+        for (var number = cells.Count; number > 0; number--)
+        {
+            // An output that comes out the same stays on the page.
+            var outputs = await Cell(open, number, "> .outputs > *").ElementHandlesAsync();
+            await RunAsync(open, number);
+
+            var cell = cells[number - 1];
+            if (cell.HasTag(OutputComparison.MeasuresTag) || cell.Source.EndsWith(".Progress", StringComparison.Ordinal))
+                continue;
+            Assert.Equal(outputs.Count, await Cell(open, number, "> .outputs > *").CountAsync());
+            foreach (var output in outputs)
+                Assert.True(await output.EvaluateAsync<bool>("output => output.isConnected"), $"Cell {number} gave another result.");
+        }
+
+        await Assertions.Expect(open.Page.Locator(".stale-notice")).ToHaveCountAsync(0);
+        Assert.Empty(open.Problems);
+    }
+
+    private static async Task RunAsync(OpenPage open, int cell)
+    {
+        await Cell(open, cell, ".run").DispatchEventAsync("click");
+        await EndedAsync(open, cell);
+        Assert.StartsWith("Took", await Cell(open, cell, ".state").TextContentAsync(), StringComparison.Ordinal);
     }
 
     private static ILocator Cell(OpenPage open, int cell, string part) => open.Page.Locator($"#cell-{cell} {part}");

@@ -10,7 +10,7 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
     private const string EngineFiles = "performance.getEntriesByType('resource').filter(entry => entry.name.includes('/live/')).length";
 
     [Fact]
-    public async Task Run_ACell_RunsThoseAboveFirstAndLoadsNothingBefore()
+    public async Task Run_ACell_RunsItsDependenciesFirstAndLoadsNothingBefore()
     {
         var open = await book.OpenAsync();
         Assert.Equal(0, await open.Page.EvaluateAsync<int>(EngineFiles));
@@ -63,78 +63,18 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
     }
 
     [Fact]
-    public async Task Run_OfACellThatUsesWhatWasDeclaredAnew_RunsWhatIsBetweenAgain()
-    {
-        var open = await book.OpenAsync();
-        await RunAsync(open, 5);
-        await TypeAsync(open, 4, "var sim = 1;");
-        await TypeAsync(open, 5, "sim + 1");
-        await RunAsync(open, 4);
-        await MarkAsync(open, 3, 5);
-
-        await RunAsync(open, 6);
-
-        // Cell 5 uses sim, and cell 3 does not.
-        await Assertions.Expect(Output(open, 5)).ToHaveTextAsync("Cell 5: sim + 1");
-        await Assertions.Expect(open.Page.Locator("#cell-3 .state")).ToHaveTextAsync("marked");
-    }
-
-    [Fact]
-    public async Task Run_BelowACellThatFails_SaysWhichAndDoesNotRun()
-    {
-        var open = await book.OpenAsync();
-        await TypeAsync(open, 2, "throw null;");
-
-        await open.Page.Locator("#cell-4 .run").ClickAsync();
-
-        await Assertions.Expect(open.Page.Locator("#cell-4 .state")).ToHaveTextAsync("Cell 2 above failed, so this cell did not run.");
-        await Assertions.Expect(Output(open, 2)).ToHaveTextAsync("Cell 2 failed");
-        Assert.Equal(0, await Output(open, 4).CountAsync());
-    }
-
-    [Fact]
-    public async Task Run_FailingBelowAnEditFromAnEarlierVisit_PointsToThatEdit()
-    {
-        var open = await book.OpenAsync();
-        await TypeAsync(open, 2, "int oldName;");
-        await open.Page.ReloadAsync();
-        await open.ReadyAsync();
-        await TypeAsync(open, 3, "throw null;");
-
-        await open.Page.Locator("#cell-3 .run").ClickAsync();
-
-        await Assertions.Expect(open.Page.Locator("#cell-3 .state")).ToHaveTextAsync(
-            "Failed with an error. Cell 2 has an edit from an earlier visit. "
-            + "If the chapter has changed since, choose Undo changes there.");
-    }
-
-    [Fact]
-    public async Task Run_BelowAnExerciseThatFails_GoesOn()
-    {
-        var open = await book.OpenAsync();
-        await TypeAsync(open, 9, "throw null;");
-
-        await RunAsync(open, 11);
-
-        await Assertions.Expect(Output(open, 9)).ToHaveTextAsync("Cell 9 failed");
-        await Assertions.Expect(Output(open, 11)).ToHaveTextAsync("Cell 11: }");
-    }
-
-    [Fact]
     public async Task Run_OfWhatNoBrowserHas_KeepsWhatIsPrintedAndPassesOverWhatUsesIt()
     {
         var open = await book.OpenAsync();
-        await PrintAsync(open, 5, "int made = 1;\nint Twice(int n) => 2 * n;\nnative();\nselect new { made }");
-        await PrintAsync(open, 6, "made + 1");
-        await PrintAsync(open, 7, "Twice(new int())");
+        await PrintAsync(open, 10, "native();");
 
-        await RunAsync(open, 7);
+        await open.Page.Locator("#cell-13 .run").ClickAsync();
 
         const string Stays = "Showing the notebook's saved output.";
-        await Assertions.Expect(open.Page.Locator("#cell-5 .state")).ToHaveTextAsync($"This cell cannot run in a browser. It needs native code. {Stays}");
-        await Assertions.Expect(open.Page.Locator("#cell-6 .state")).ToHaveTextAsync($"This cell cannot run in a browser. It depends on Cell 5. {Stays}");
-        Assert.Equal(2, await open.CountAsync(":is(#cell-5, #cell-6) .outputs > figure.chart"));
-        Assert.Equal(2, await open.CountAsync(":is(#cell-5, #cell-6) .outputs > *"));
+        await Assertions.Expect(open.Page.Locator("#cell-10 .state")).ToHaveTextAsync($"This cell cannot run in a browser. It needs native code. {Stays}");
+        await Assertions.Expect(open.Page.Locator("#cell-13 .state")).ToHaveTextAsync($"This cell cannot run in a browser. It depends on Cell 10. {Stays}");
+        await Assertions.Expect(Output(open, 10)).ToContainClassAsync("chart");
+        await Assertions.Expect(Output(open, 13)).ToHaveTextAsync("True");
     }
 
     [Fact]
@@ -153,7 +93,7 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
     }
 
     [Fact]
-    public async Task Stop_OfACellThatNeverEnds_EndsItAndSaysWhatRunsAgain()
+    public async Task Stop_OfACellThatNeverEnds_EndsItAndRestartsTheEngine()
     {
         var open = await book.OpenAsync();
         await TypeAsync(open, 3, "while (true) { }");
@@ -162,7 +102,7 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
 
         await open.Page.GetByRole(AriaRole.Button, new() { Name = "Stop Cell 3", Exact = true }).ClickAsync();
 
-        await Assertions.Expect(open.Page.Locator("#cell-3 .state")).ToHaveTextAsync("Stopped. C# is restarting, so the next run will repeat 2 cells.");
+        await Assertions.Expect(open.Page.Locator("#cell-3 .state")).ToHaveTextAsync("Stopped. C# is restarting.");
         await open.Page.Locator("#cell-3 .undo").ClickAsync();
         await RunAsync(open, 3);
         await Assertions.Expect(Output(open, 3)).ToHaveTextAsync("Cell 3: }");
@@ -350,9 +290,13 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
         await open.Page.Locator($"#cell-{cell} .cm-content").FillAsync(code);
     }
 
-    // As if the notebook had this cell.
-    private static async Task PrintAsync(OpenPage open, int cell, string code) =>
-        await open.Page.Locator($"#cell-{cell} code").EvaluateAsync("(code, text) => { code.textContent = text; }", code);
+    // Makes the fake engine see other code for a cell that the page considers unedited.
+    private static async Task PrintAsync(OpenPage open, int cell, string code) => await open.Page.EvaluateAsync("""
+        ([name, code]) => {
+          const { postMessage } = Worker.prototype;
+          Worker.prototype.postMessage = function (message) { postMessage.call(this, message.name === name ? { ...message, code } : message); };
+        }
+        """, new[] { $"Cell {cell}", code });
 
     private static async Task MarkAsync(OpenPage open, params int[] cells) =>
         await open.Page.EvaluateAsync("cells => cells.forEach(cell => { document.querySelector(`#cell-${cell} .state`).textContent = 'marked'; })", cells);

@@ -1,0 +1,34 @@
+using Fundamentals.Cli.Executing;
+using Fundamentals.Notebooks.Dependencies;
+using Fundamentals.Notebooks.Documents;
+
+namespace Chapters.Tests;
+
+/// <summary>The live book skips cells on the strength of these records. Publishing a notebook renews its record.</summary>
+public sealed class MutationRecordTests
+{
+    [Theory]
+    [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
+    public void EveryNotebook_HasARecordOfItsCurrentCode(string notebook) =>
+        Assert.NotNull(MutationRecord.Read(NotebookDocument.Load(Book.PathOf(notebook))));
+
+    /// <summary>A change to a library can make a cell mutate something without changing its code or output.</summary>
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task ARun_MutatesNothingThatIsNotRecorded()
+    {
+        await using var worker = new NotebookWorker(Book.Root, recordsMutations: _ => true);
+        foreach (var notebook in Book.Notebooks.Select(row => NotebookDocument.Load(Book.PathOf(row.Data))))
+        {
+            var execution = await worker.RunAsync(notebook, _ => { }, TestContext.Current.CancellationToken);
+
+            Assert.Null(execution.Failure);
+            Assert.Empty(MutationsOf(execution.Executed!).Except(MutationsOf(notebook)));
+        }
+    }
+
+    private static IEnumerable<string> MutationsOf(NotebookDocument notebook) =>
+        from cell in MutationRecord.Read(notebook)!
+        from mutated in cell
+        select $"{Path.GetFileName(notebook.Path)}: {cell.Key} mutates {mutated}";
+}
