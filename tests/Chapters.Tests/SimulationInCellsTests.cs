@@ -32,12 +32,8 @@ public sealed class SimulationInCellsTests(SessionWithTheCourse course) : IClass
     public async Task Run_ThatNeverEnds_CanBeInterruptedAndGoneOnWith()
     {
         await ValueAsync(World);
-        var started = new TaskCompletionSource();
-        using var interrupt = new CancellationTokenSource();
-        var run = _session.RunAsync("Console.Write(\"on\"); sim.RunUntil(TimeSpan.FromDays(100_000));", 9, _ => started.TrySetResult(), interrupt.Token);
-        await started.Task.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
-        interrupt.Cancel();
-        var result = await run.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
+        var result = await InterruptAtFirstOutputAsync(
+            "Console.Write(\"on\"); sim.RunUntil(TimeSpan.FromDays(100_000));");
 
         Assert.Equal("Interrupted", result.Error!.Name);
         Assert.Equal("1", await ValueAsync("sim.RunFor(TimeSpan.FromHours(3)); answers.Count"));
@@ -48,7 +44,8 @@ public sealed class SimulationInCellsTests(SessionWithTheCourse course) : IClass
     [Theory]
     [InlineData("Task.Run", "await Task.Run(gate.Wait);")]
     [InlineData("Task.Yield", "await Task.Yield();")]
-    [InlineData("Task.Delay on real time", "await Task.Delay(1);")]
+    // Without ForceYielding, the delay can be over before it is awaited, and then the client never leaves.
+    [InlineData("Task.Delay on real time", "await Task.Delay(1).ConfigureAwait(ConfigureAwaitOptions.ForceYielding);")]
     [InlineData("Task.Delay with a token", "var source = new CancellationTokenSource(TimeSpan.FromMilliseconds(5), sim); try { await Task.Delay(TimeSpan.FromHours(1), sim, source.Token); } catch (OperationCanceledException) { }")]
     [InlineData("Task.WhenEach", "await foreach (var task in Task.WhenEach(ann.Delay(TimeSpan.FromHours(1)))) await task;")]
     [InlineData("ContinueWith", "await done.Task.ContinueWith(_ => gate.Wait());")]
@@ -58,12 +55,12 @@ public sealed class SimulationInCellsTests(SessionWithTheCourse course) : IClass
     public async Task Run_AScriptLeavesTheSimulation_TheCauseIsNamed(string cause, string leave)
     {
         var error = await FailureAsync($$"""
-            var sim = new Simulation(seed: 1);
+            var sim = new Simulation(seed: 1, new() { EventBudget = long.MaxValue, Trace = false });
             var gate = new ManualResetEventSlim();
             var done = new TaskCompletionSource();
             sim.AddClient("ann", async ann => { {{leave}} await ann.Delay(TimeSpan.FromSeconds(1)); });
             sim.At(TimeSpan.FromSeconds(1), () => { done.SetResult(); gate.Set(); });
-            sim.AddClient("bob", async bob => { for (var i = 0; i < 10_000_000; i++) await bob.Delay(TimeSpan.FromSeconds(1)); });
+            sim.AddClient("bob", async bob => { while (!sim.Clients[0].IsFinished) await bob.Delay(1.Seconds); });
             sim.Run();
             """);
 
@@ -92,14 +89,18 @@ public sealed class SimulationInCellsTests(SessionWithTheCourse course) : IClass
     public async Task Run_ANodeBlocksAndTheCellIsInterrupted_IsAnInterrupt()
     {
         await ValueAsync("class Blocker : IStateMachine { public void Start(INode node) { Console.Write(\"on\"); new SemaphoreSlim(0).Wait(); } public void Receive(INode node, Message message) { } }");
-        var started = new TaskCompletionSource();
-        using var interrupt = new CancellationTokenSource();
-        var run = _session.RunAsync("var blocked = new Simulation(1); blocked.AddNode(\"a\", new Blocker()); blocked.RunUntilIdle();", 9, _ => started.TrySetResult(), interrupt.Token);
-        await started.Task.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
-        interrupt.Cancel();
-        var result = await run.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
+        var result = await InterruptAtFirstOutputAsync(
+            "var blocked = new Simulation(1); blocked.AddNode(\"a\", new Blocker()); blocked.RunUntilIdle();");
 
         Assert.Equal("Interrupted", result.Error!.Name);
+    }
+
+    // From the cell's own thread: the thread pool could be later than the event budget or the watch for blocked runs.
+    private async Task<CellResult> InterruptAtFirstOutputAsync(string code)
+    {
+        using var interrupt = new CancellationTokenSource();
+        return await _session.RunAsync(code, 9, _ => interrupt.Cancel(), interrupt.Token)
+            .WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
     }
 
     private async Task<string> FailureAsync(string code)

@@ -47,6 +47,9 @@ public sealed class Client : IReceiver
 
     internal IReadOnlyCollection<Wait> Waits => _waits;
 
+    /// <summary>Gets a value indicating whether the script is suspended, but not in a call or delay.</summary>
+    internal bool HasNoSimulatedWait => _runner is not null && !_finished && _waits.Count == 0;
+
     internal System.Reflection.Module ScriptModule => _script.Method.Module;
 
     /// <summary>Gets or sets what made it leave the simulation; null since it waits for what is of it.</summary>

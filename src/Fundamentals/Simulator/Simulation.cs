@@ -13,7 +13,10 @@ public sealed class Simulation : TimeProvider
 {
     private const int EventsBetweenInterrupts = 1024;
 
-    private static readonly TimeSpan LongestHold = TimeSpan.FromSeconds(1);
+    // A hold of about a second is counted in rounds, so that one pause of the whole process cannot use it up.
+    private const int HoldRounds = 10;
+
+    private static readonly TimeSpan HoldRound = TimeSpan.FromMilliseconds(100);
 
     private static readonly SimulationException Blocked = new("The thread was blocked.");
 
@@ -295,7 +298,11 @@ public sealed class Simulation : TimeProvider
     internal void LetEventEnd()
     {
         var underWay = EventCount;
-        SpinWait.SpinUntil(() => _underWay is null || EventCount != underWay || Loop.IsBlocked, LongestHold);
+        for (var round = 0; round < HoldRounds; round++)
+        {
+            if (SpinWait.SpinUntil(() => _underWay is null || EventCount != underWay || Loop.IsBlocked, HoldRound))
+                return;
+        }
     }
 
     private void RunLoop(Func<bool> goOn, long until)
@@ -365,8 +372,13 @@ public sealed class Simulation : TimeProvider
     /// <summary>Ends a run that has spent its budget, if it would go on.</summary>
     private void RequireNothingDue(long until)
     {
-        if (_events.HasDue(until))
-            throw new SimulationException($"The run was stopped after {Options.EventBudget} events at {Now}: it may be in an infinite loop. If not, raise SimulationOptions.EventBudget. {_diagnosis.Replay}");
+        if (!_events.HasDue(until))
+            return;
+
+        // Other clients can spend the budget before a real timer or the thread pool resumes the one that left.
+        var stalled = _clients.FindAll(static client => client.HasNoSimulatedWait);
+        RequireNobodyLeft();
+        throw _diagnosis.OfSpentBudget(stalled);
     }
 
     private void ThrowIfFailed()

@@ -1,3 +1,4 @@
+using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Threading.Channels;
 using Fundamentals.Simulator;
@@ -11,6 +12,8 @@ namespace Fundamentals.Tests.Simulator;
 public sealed class LeavingTests
 {
     private const string Unknown = "The usual causes: Task.Run, Task.Yield, Task.Delay with a token";
+
+    private static readonly TimeSpan Tick = TimeSpan.FromTicks(1);
 
     [Fact]
     public void Run_TaskRun_IsReported() => RunReports("Task.Run", async (_, other) =>
@@ -42,7 +45,36 @@ public sealed class LeavingTests
     public void Run_TaskYield_IsReported() => RunReports("Task.Yield", async (_, _) => await Task.Yield());
 
     [Fact]
-    public void Run_TaskDelayOnTheWallClock_IsReported() => RunReports("Task.Delay on real time", async (_, _) => await Task.Delay(1));
+    public void Run_TaskDelayOnTheWallClock_IsReported() =>
+        RunReports("Task.Delay on real time", async (_, other) => await RealDelay(other));
+
+    [Fact]
+    public void Run_BudgetIsSpentBeforeARealTimerFires_NamesTheClientAndTheCause()
+    {
+        var error = SpendBudget(async _ => await Task.Delay(TimeSpan.FromHours(1)));
+
+        Assert.IsType<LeftSimulationException>(error);
+        Assert.StartsWith("Client ann is waiting for something outside the simulation", error.Message);
+        Assert.Contains("The cause is Task.Delay on real time", error.Message);
+    }
+
+    [Fact]
+    public void Run_BudgetIsSpentWhileAClientMayHaveLeft_NamesTheClient()
+    {
+        const string Hint = "raise SimulationOptions.EventBudget. Client ann has no simulated call or delay pending, "
+            + "so it may be waiting for something outside the simulation. ";
+        using var semaphore = new SemaphoreSlim(0);
+
+        var inWhenAll = SpendBudget(ann => Task.WhenAll(ann.Delay(1.Milliseconds), Task.Delay(TimeSpan.FromHours(1))));
+        var inSemaphore = SpendBudget(async _ => await semaphore.WaitAsync());
+
+        Assert.Contains(Hint + Unknown, inWhenAll.Message);
+        Assert.Contains(Hint + "The cause is a SemaphoreSlim", inSemaphore.Message);
+    }
+
+    [Fact]
+    public void Run_BudgetIsSpentWhileClientsWaitOnVirtualTime_BlamesNoClient() =>
+        Assert.DoesNotContain("Client", SpendBudget(ann => ann.Delay(TimeSpan.FromHours(1))).Message);
 
     [Fact]
     public void Run_TaskDelayWithToken_IsReported() => RunReports("Task.Delay with a token", async (client, other) =>
@@ -151,7 +183,8 @@ public sealed class LeavingTests
     [Fact]
     public void Run_LastDoneInWhenAll_IsReportedWithItsCauseOrTheUsual()
     {
-        RunReports("Task.Delay on real time", isSure: false, leave: async (client, _) => await Task.WhenAll(client.Delay(1.Milliseconds), Task.Delay(50)));
+        RunReports("Task.Delay on real time", isSure: false, leave: async (client, other) =>
+            await Task.WhenAll(client.Delay(1.Milliseconds), RealDelay(other)));
         RunReports("Task.Run", isSure: false, leave: async (client, other) =>
         {
             using var gate = new ManualResetEventSlim();
@@ -170,7 +203,8 @@ public sealed class LeavingTests
     public void Run_OneOfTwoThatRunSideBySide_IsReportedWithItsCauseOrTheUsual()
     {
         RunReports("Task.Run", isSure: false, leave: (client, _) => Task.WhenAll(StayAsync(client), LeaveAsync(client, Task.Run(() => { }))));
-        RunReports("Task.Delay on real time", isSure: false, leave: (client, _) => Task.WhenAll(StayAsync(client), LeaveAsync(client, Task.Delay(50))));
+        RunReports("Task.Delay on real time", isSure: false, leave: (client, other) =>
+            Task.WhenAll(StayAsync(client), LeaveAsync(client, RealDelay(other))));
         RunReports("Task.Yield", isSure: false, leave: (client, _) => Task.WhenAll(StayAsync(client), LeaveAsync(client, YieldAsync())));
 
         static async Task StayAsync(Client client)
@@ -196,10 +230,10 @@ public sealed class LeavingTests
     });
 
     [Fact]
-    public void Run_ComesBackAndLeavesAgain_TheSecondIsReported() => RunReports("Task.Run", async (_, other) =>
+    public void Run_ComesBackAndLeavesAgain_TheSecondIsReported() => RunReports("Task.Run", async (client, _) =>
     {
         var back = new Parked();
-        other(back.GoOn);
+        client.Simulation.CreateTimer(_ => back.TryResume(), null, Tick, Tick);
         await Task.Yield();
         await back;
         await Task.Run(() => { });
@@ -345,15 +379,33 @@ public sealed class LeavingTests
         Assert.Contains("seed: 3", error.Message);
     }
 
+    private static SimulationException SpendBudget(Func<Client, Task> script)
+    {
+        var simulation = new Simulation(3, new SimulationOptions { EventBudget = 100 });
+        simulation.AddClient("ann", script);
+        simulation.CreateTimer(_ => { }, null, 1.Milliseconds, 1.Milliseconds);
+        return Assert.ThrowsAny<SimulationException>(simulation.Run);
+    }
+
+    // On a busy machine, a short delay can be over before it is awaited, and then the client never leaves.
+    private static Task RealDelay(Action<Action> later)
+    {
+        var delay = Task.Delay(TimeSpan.FromHours(1));
+        var timer = delay.GetType().GetField("_timer", BindingFlags.Instance | BindingFlags.NonPublic)!.GetValue(delay);
+        later(() => ((ITimer)timer!).Change(TimeSpan.Zero, Timeout.InfiniteTimeSpan));
+        return delay;
+    }
+
     /// <summary>
     /// One client does what leaves, then waits on virtual time; another keeps the simulation going meanwhile, and does
     /// what it is asked to after a while.
     /// </summary>
     private static void RunReports(string cause, Func<Client, Action<Action>, Task> leave, bool isSure = true)
     {
-        var simulation = new Simulation(3);
+        var simulation = new Simulation(3, new SimulationOptions { EventBudget = long.MaxValue, Trace = false });
+        using var deadline = new CancellationTokenSource(Patience.Limit);
         Action? toDo = null;
-        simulation.AddClient("ann", async client =>
+        var ann = simulation.AddClient("ann", async client =>
         {
             await leave(client, action => toDo = action);
             await client.Delay(1.Milliseconds);
@@ -362,8 +414,13 @@ public sealed class LeavingTests
         {
             await client.Delay(10.Milliseconds);
             toDo?.Invoke();
-            for (var i = 0; i < 2_000_000; i++)
-                await client.Delay(1.Milliseconds);
+
+            // However long the thread pool takes, the run must still be going when it resumes Ann.
+            while (!ann.IsFinished && !deadline.IsCancellationRequested)
+            {
+                Thread.Yield();
+                await client.Delay(Tick);
+            }
         });
 
         var error = Assert.Throws<LeftSimulationException>(simulation.Run);
@@ -374,7 +431,7 @@ public sealed class LeavingTests
         else
             Assert.Contains(Unknown, error.Message);
         Assert.Contains("seed: 3", error.Message);
-        Assert.InRange(simulation.EventCount, 1, 1_999_999);
+        Assert.DoesNotContain("is waiting for something outside", error.Message);
     }
 
     /// <summary>Goes on on a thread of its own: what the simulation cannot know.</summary>
@@ -404,7 +461,7 @@ public sealed class LeavingTests
     /// <summary>Goes on where it is told to, once something waits for it.</summary>
     private sealed class Parked : INotifyCompletion
     {
-        private volatile Action? _continuation;
+        private Action? _continuation;
 
         public bool IsCompleted => false;
 
@@ -414,13 +471,9 @@ public sealed class LeavingTests
         {
         }
 
-        public void OnCompleted(Action continuation) => _continuation = continuation;
+        public void OnCompleted(Action continuation) => Volatile.Write(ref _continuation, continuation);
 
-        public void GoOn()
-        {
-            SpinWait.SpinUntil(() => _continuation is not null);
-            _continuation!();
-        }
+        public void TryResume() => Interlocked.Exchange(ref _continuation, null)?.Invoke();
     }
 
     /// <summary>Never goes on.</summary>

@@ -331,28 +331,27 @@ public sealed class RunTests
     public void Run_Interrupted_StopsBetweenEventsAndGoesOnAfterwards()
     {
         var simulation = new Simulation(1, new SimulationOptions { Trace = false });
-        using var inside = new ManualResetEventSlim();
         simulation.AddClient("ann", async client =>
         {
-            for (var i = 0; i < 1_000_000; i++)
+            for (var i = 0; i < 3000; i++)
             {
                 await client.Delay(1.Milliseconds);
+
+                // An interrupt from another thread could come after the run has ended.
                 if (i == 1000)
-                    inside.Set();
+                    Thread.CurrentThread.Interrupt();
             }
         });
         Exception? stopped = null;
         var thread = new Thread(() => stopped = Record.Exception(simulation.Run));
         thread.Start();
-        inside.Wait(TestContext.Current.CancellationToken);
-        thread.Interrupt();
         thread.Join();
 
         Assert.IsType<ThreadInterruptedException>(stopped);
-        Assert.InRange(simulation.EventCount, 1000, 999_999);
+        Assert.Equal(1024, simulation.EventCount);
         simulation.Run();
-        Assert.Equal(1_000_001, simulation.EventCount);
-        Assert.Equal(1_000_000.Milliseconds, simulation.Now);
+        Assert.Equal(3001, simulation.EventCount);
+        Assert.Equal(3000.Milliseconds, simulation.Now);
     }
 
     [Fact]

@@ -56,6 +56,19 @@ internal sealed class Diagnosis(Simulation simulation)
         return new DeadlockException($"Nothing is scheduled after {simulation.Now}, and {string.Join("; ", lines)}. {Replay}");
     }
 
+    /// <summary>The event budget is spent. A stalled client may have left in a way that cannot be proved.</summary>
+    public SimulationException OfSpentBudget(IReadOnlyList<Client> stalled)
+    {
+        var suspect = stalled.FirstOrDefault(client => CauseOf(client) != LeavingCause.Completion)
+            ?? (stalled.Count > 0 ? stalled[0] : null);
+        var hint = suspect is null
+            ? ""
+            : $"Client {suspect.Name} has no simulated call or delay pending, so it may be waiting for something "
+                + $"outside the simulation. {LeavingCause.Describe(SuspectedCauseOf(suspect))} ";
+        return new($"The run was stopped after {simulation.Options.EventBudget} events at {simulation.Now}: it may be "
+            + $"in an infinite loop. If not, raise SimulationOptions.EventBudget. {hint}{Replay}");
+    }
+
     /// <summary>A client is waiting for real time or for another thread.</summary>
     public LeftSimulationException OfLeft(Client client) => OfLeft(client, CauseOf(client));
 
@@ -69,6 +82,10 @@ internal sealed class Diagnosis(Simulation simulation)
         var awaited = client.Awaited();
         return client.Outside ?? awaited;
     }
+
+    // While events remain, another client could still complete a plain task.
+    private static LeavingCause? SuspectedCauseOf(Client client) =>
+        CauseOf(client) is var cause && cause == LeavingCause.Completion ? null : cause;
 
     private static string AllOf(Client client) => string.Join(" and ", client.Waits.Select(wait => wait.What));
 
