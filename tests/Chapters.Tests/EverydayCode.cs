@@ -77,6 +77,17 @@ internal static class EverydayCode
         {
             public override int GetHashCode() => id.GetHashCode();
         }
+        var nextOf = typeof(Random).GetMethod("Next", Type.EmptyTypes);
+        var boundNext = nextOf.CreateDelegate<Func<int>>(unseeded);
+        var openNext = (Func<Random, int>)Delegate.CreateDelegate(typeof(Func<Random, int>), nextOf);
+        var readClock = typeof(DateTime).GetProperty("Now").GetMethod.CreateDelegate<Func<DateTime>>();
+        var stock = new System.Collections.Concurrent.ConcurrentDictionary<string, int> { ["tea"] = 1, ["jam"] = 2 };
+        var tags = System.Collections.Immutable.ImmutableHashSet.Create("new", "sale");
+        string FirstOf(IEnumerable<string> names) => names.First();
+        void Sql(FormattableString statement) => Worker.KilledAtEveryStep(
+            "CREATE TABLE orders(id, at DEFAULT CURRENT_TIMESTAMP)",
+            worker => worker.Execute(statement),
+            _ => { }).Count();
         """;
 
     /// <summary>The recommended replacements, harmless look-alikes, and timing from outside.</summary>
@@ -115,7 +126,20 @@ internal static class EverydayCode
             await new SemaphoreSlim(1).WaitAsync(hour);
             await new SemaphoreSlim(0).WaitAsync(0);
             try { await ann.Http().GetAsync("no-host"); } catch (InvalidOperationException) { }
+            _ = (nextOf.Invoke(seeded, null), openNext(seeded), nextOf.CreateDelegate<Func<int>>(seeded)());
+            _ = (stock.Keys.Order().First(), stock.Values.Sum(), tags.Where(tag => tag != "").Count(), stock["tea"]);
+            _ = (from item in stock orderby item.Key select item.Value).First();
+            _ = (FirstOf(["a", "b"]), System.Collections.Immutable.ImmutableHashSet.Create(1, 2).First());
+            var (total, names) = (0, new List<string>());
+            foreach (var (name, count) in stock) { total += count; names.Add(name); }
+            names.Sort();
+            var sortedTags = tags.ToList();
+            sortedTags.Sort();
+            string.Join(",", sortedTags);
+            Sql($"INSERT INTO orders(id, at) VALUES ('random()', date({"2030-01-01"})) -- CURRENT_TIME");
         });
+        _ = (boundNext(), readClock(), tags.First());
+        Sql($"INSERT INTO orders(id) VALUES (random())");
         var fuzzed = new Simulation((ulong)drawnSeed);
         fuzzed.At(1.Seconds, () => drawnSeeded.Next());
         fuzzed.RunFor(2.Seconds);
@@ -170,6 +194,21 @@ internal static class EverydayCode
         ("Activity.Start", "new System.Diagnostics.Activity(\"buy\").Start().Stop();"),
         ("DateTime.UtcNow", "typeof(DateTime).GetProperty(\"UtcNow\").GetValue(null);"),
         ("Guid.NewGuid", "typeof(Guid).GetMethod(\"NewGuid\").Invoke(null, null);"),
+        ("new Random()", "nextOf.Invoke(unseeded, null);"),
+        ("new Random()", "boundNext();"),
+        ("new Random()", "openNext(unseeded);"),
+        ("DateTime.Now", "_ = new Lazy<DateTime>(readClock).Value;"),
+        ("Environment.TickCount", "new RandomStream((ulong)Environment.TickCount, \"jitter\").Next(6);"),
+        ("File.GetLastWriteTimeUtc", "File.GetLastWriteTimeUtc(\"setup.csx\");"),
+        ("FileSystemInfo.CreationTime", "_ = new FileInfo(\"setup.csx\").CreationTime;"),
+        ("the order of this ConcurrentDictionary", "foreach (var name in stock.Keys) ann.Note(name);"),
+        ("the order of this ImmutableHashSet", "var copy = tags.ToList(); ann.Note(copy[0]);"),
+        ("the order of this ImmutableHashSet", "FirstOf(tags);"),
+        ("the order of this Hashtable",
+            "new System.Collections.Hashtable { [\"a\"] = 1, [\"b\"] = 2 }.Keys.Cast<string>().First();"),
+        ("what depends on the order of this ConcurrentDictionary", "FirstOf(stock.Keys);"),
+        ("SQL's random()", "Sql($\"INSERT INTO orders VALUES (RANDOM(), 1)\");"),
+        ("SQL's CURRENT_TIMESTAMP in a default of orders", "Sql($\"INSERT INTO orders(id) VALUES (1)\");"),
         ("Enumerable.Shuffle", "new[] { 1, 2 }.Shuffle().First();"),
         ("RandomNumberGenerator", "System.Security.Cryptography.RandomNumberGenerator.Fill(new byte[1].AsSpan());"),
         ("this Polly pipeline", "await breaker.ExecuteAsync(async _ => 1);"),
@@ -203,5 +242,5 @@ internal static class EverydayCode
     public static void AssertWarnsOf(IEnumerable<(string Api, string Script)> hazards, string output) => Assert.Equal(
         hazards.Select(hazard => hazard.Api),
         output.Split("Warning: ").Skip(1)
-            .Select(text => text.Split([": ", " runs on the wall clock", " ignores"], StringSplitOptions.None)[1]));
+            .Select(text => text.Split([": ", " runs on", " ignores", " could not"], StringSplitOptions.None)[1]));
 }

@@ -120,6 +120,7 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             ("FixedWindowRateLimiter", "chained.AttemptAcquire();"),
             ("MemoryCache expiration", "for (var i = 0; i < 999; i++) cache.Set(i, i);"
                 + "cache.Set(777, 1, hour); cache.Get(777);"),
+            ("MemoryCache.TryGetValue through dynamic", "((dynamic)cache).TryGetValue(1, out object price);"),
         ];
         await AssertWarnsOfAsync(hazards);
     }
@@ -165,8 +166,124 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             ("Guid.NewGuid", "(from n in new[] { 1 }.AsQueryable() orderby Guid.NewGuid() select n).Sum();"),
             ("new Random()", "((dynamic)unseeded).Next();"),
             ("Stopwatch", "dynamic timer = watch; _ = timer.Elapsed;"),
+            ("SemaphoreSlim.Wait through dynamic", "((dynamic)new SemaphoreSlim(0)).Wait(1);"),
+            ("SemaphoreSlim.Wait through dynamic", "dynamic ms = 1; var entered = new SemaphoreSlim(0).Wait(ms);"),
             ("Thread.Sleep", "dynamic ms = 0; Thread.Sleep(ms);"),
             ("Task.Delay", "dynamic duration = hour; Task pending = Task.Delay(duration);"));
+    }
+
+    [Fact]
+    public async Task Run_KeysGeneratedOnFirstUse_WarnUnlikeImportedKeys()
+    {
+        Assert.Equal("", await RunAsync("""
+            using System.Security.Cryptography;
+            var (issued, lazy) = (ECDsa.Create(), ECDsa.Create(ECCurve.NamedCurves.nistP256));
+            var pem = issued.ExportECPrivateKeyPem();
+            Simulate(async (sim, ann) =>
+            {
+                issued.ExportSubjectPublicKeyInfo();
+                var imported = ECDsa.Create();
+                imported.ImportFromPem(pem);
+                ECDsa.Create(imported.ExportParameters(true)).ExportParameters(false);
+                var aes = Aes.Create();
+                aes.CreateEncryptor(new byte[16], new byte[16]);
+                aes.Key = new byte[16];
+                aes.EncryptCbc(new byte[1], new byte[16]);
+                _ = (new HMACSHA256(aes.Key), new HMACSHA256 { Key = aes.Key });
+            });
+            """));
+
+        await AssertWarnsOfAsync(
+            ("the key that RSA.ExportRSAPublicKey generates", "RSA.Create().ExportRSAPublicKey();"),
+            ("the key that ECAlgorithm.ExportParameters generates", "lazy.ExportParameters(false);"),
+            ("the key that SymmetricAlgorithm.Key generates", "_ = Aes.Create().Key;"),
+            ("the IV that SymmetricAlgorithm.CreateEncryptor() generates",
+                "var aes = Aes.Create(); aes.Key = new byte[16]; aes.CreateEncryptor();"),
+            ("the key that new HMACSHA256() generates", "new HMACSHA256();"));
+    }
+
+    [Fact]
+    public async Task Run_NativeCodeOrAnotherProgram_SaysThatItCouldNotBeChecked()
+    {
+        Assert.Equal("", await RunAsync("""
+            using System.Runtime.InteropServices;
+            [DllImport("libc", EntryPoint = "rand")] static extern int UnixRand();
+            [DllImport("msvcrt", EntryPoint = "rand")] static extern int WindowsRand();
+            int Rand() => OperatingSystem.IsWindows() ? WindowsRand() : UnixRand();
+            var quiet = new System.Diagnostics.ProcessStartInfo("dotnet") { RedirectStandardOutput = true };
+            Rand();
+            """));
+
+        Assert.Equal(
+            "Warning: Cell 2, line 1: the program behind Process.Start could not be checked, so the run may depend on "
+            + "the wall clock or unseeded randomness. In a simulation, use a simulated node, or a result computed "
+            + "before the run.\n",
+            await RunAsync(EverydayCode.Simulate("System.Diagnostics.Process.Start(quiet).Kill();")));
+        await AssertWarnsOfAsync(
+            ($"the native code behind {(OperatingSystem.IsWindows() ? "Windows" : "Unix")}Rand", "Rand();"));
+    }
+
+    [Fact]
+    public async Task Run_SqliteCommand_WarnsOfTheClockAndRandomFunctions()
+    {
+        Assert.Equal("", await RunAsync("""
+            var db = new SqliteConnection("Data Source=:memory:");
+            db.Open();
+            object Query(string sql, string value = "2030-01-01")
+            {
+                var command = db.CreateCommand();
+                command.CommandText = sql;
+                command.Parameters.AddWithValue("$value", value);
+                return command.ExecuteScalar();
+            }
+            Query(@"CREATE TABLE stock(random, due DEFAULT (unixepoch()));
+                CREATE VIEW lucky AS SELECT * FROM stock ORDER BY random();
+                CREATE TRIGGER stamp AFTER UPDATE ON stock BEGIN UPDATE stock SET due = time('now'); END");
+            Simulate(async (_, _) =>
+            {
+                Query("INSERT INTO stock VALUES ('now', strftime('%s', $value)) /* random() */");
+                Query("SELECT random, 'it''s CURRENT_DATE' FROM stock WHERE random = $value", "now");
+            });
+            """));
+
+        await AssertWarnsOfAsync(
+            ("SQL's randomblob()", "Query(\"SELECT hex(randomblob (4))\");"),
+            ("SQL's datetime('now')", "Query(\"SELECT datetime('NOW', '+1 day')\");"),
+            ("SQL's strftime('now')", "Query(\"SELECT strftime('%s')\");"),
+            ("SQL's date('now')", "Query(\"SELECT date($value)\", \"now\");"),
+            ("SQL's CURRENT_DATE", "new SqliteCommand(\"SELECT current_date\", db).ExecuteReader().Dispose();"),
+            ("SQL's unixepoch('now') in a default of stock", "Query(\"INSERT INTO stock DEFAULT VALUES\");"),
+            ("SQL's random() in a view of lucky", "Query(\"SELECT * FROM lucky\");"),
+            ("SQL's time('now') in a trigger of stock", "Query(\"UPDATE stock SET random = 1\");"));
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Run_RealPackages_WarnOfRxTimersButNotOfJson()
+    {
+        var references = string.Concat(
+            from name in "System.Reactive Newtonsoft.Json".Split(' ')
+            select $"#r \"{Path.Combine(AppContext.BaseDirectory, name)}.dll\"\n");
+        Assert.Equal("", await RunAsync(references + """
+            using System.Reactive.Linq;
+            using Newtonsoft.Json;
+            var ticks = Observable.Interval(hour);
+            Simulate(async (sim, ann) =>
+            {
+                var json = JsonConvert.SerializeObject(new Sku("tea"));
+                JsonConvert.DeserializeObject<Sku>(json);
+                _ = (string)Newtonsoft.Json.Linq.JObject.Parse(json)["Name"];
+                var scheduler = new System.Reactive.Concurrency.HistoricalScheduler();
+                Observable.Interval(hour, scheduler).Where(tick => tick > 0).Subscribe(_ => { });
+                scheduler.AdvanceBy(hour);
+            });
+            """));
+
+        Assert.Equal(
+            "Warning: Cell 2, line 1: Timer in ObservableExtensions.Subscribe runs on the wall clock, not on virtual "
+            + "time, so the results may be wrong. In a simulation, use an Rx HistoricalScheduler that a "
+            + "sim.CreateTimer callback advances.\n",
+            await RunAsync(EverydayCode.Simulate("ticks.Subscribe(_ => { });")));
     }
 
     [Fact]
@@ -176,9 +293,12 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
         Assert.Equal("", await RunAsync($"#r \"{CompiledLibrary.Write(folder.Path)}\"\n{CompiledLibrary.Safe}"));
 
         await AssertWarnsOfAsync(CompiledLibrary.Hazards);
+        Assert.StartsWith(
+            "Warning: Cell 2, line 1: Guid.NewGuid in this IStateMachine ignores",
+            await RunAsync("new Simulation(1).AddNode(\"shop\", () => new Register());"));
     }
 
-    // A cell whose probes do not compile runs without any, so one warning shows that all of these do.
+    // A cell whose probes do not compile loses them, so one warning shows that all of these do.
     [Fact]
     public async Task Run_UnusualSyntax_KeepsTheProbesOfTheCell() =>
         Assert.StartsWith("Warning: Cell 2, line 1: Guid.NewGuid", await RunAsync("""

@@ -1,3 +1,4 @@
+using Fundamentals.Simulator;
 using Microsoft.Data.Sqlite;
 
 namespace Fundamentals.Integrations;
@@ -30,6 +31,11 @@ public sealed partial class Worker : IDisposable
         _connection = IConnection.Open(_database);
         _stepsLeft = steps;
         _connection.Run(tables);
+        foreach (var statement in tables.Split(';', StringSplitOptions.TrimEntries))
+        {
+            if (statement.StartsWith("INSERT", StringComparison.OrdinalIgnoreCase))
+                WarnIfNondeterministic(statement);
+        }
     }
 
     /// <summary>Gets the step before which it was killed; "never" if it was not.</summary>
@@ -154,7 +160,16 @@ public sealed partial class Worker : IDisposable
     private (int Changed, object? Value) Run(FormattableString statement)
     {
         object[] names = [.. statement.GetArguments().Select((_, i) => $"$value{i}")];
-        return _connection.Run(string.Format(statement.Format, names), statement.GetArguments());
+        var sql = string.Format(statement.Format, names);
+        WarnIfNondeterministic(sql, statement.GetArguments());
+        return _connection.Run(sql, statement.GetArguments());
+    }
+
+    private void WarnIfNondeterministic(string sql, params object?[] values)
+    {
+        if (Simulation.Current is { } simulation
+            && SqlHazards.Of(sql, values, query => _connection.Run(query).Value) is { } hazard)
+            simulation.WarningLog.Add(hazard, "Worker");
     }
 
     private sealed class KilledException() : Exception("This exception simulates a crash of the worker. Do not catch it.");

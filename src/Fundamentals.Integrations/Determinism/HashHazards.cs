@@ -25,11 +25,12 @@ internal static class HashHazards
     /// <summary>Notes the comparer whose argument is evaluated next, which is not a hazard yet.</summary>
     public static Hazard? BeginComparer(object comparer)
     {
-        var type = comparer.GetType();
-        IsBuiltInComparer = type.Assembly == typeof(object).Assembly
-            && !type.Name.StartsWith("Delegate", StringComparison.Ordinal);
+        IsBuiltInComparer = IsBuiltIn(comparer);
         return null;
     }
+
+    public static bool IsBuiltIn(object comparer) => comparer.GetType() is var type
+        && type.Assembly == typeof(object).Assembly && !type.Name.StartsWith("Delegate", StringComparison.Ordinal);
 
     public static Hazard? OfCompared(object? value) =>
         IsBuiltInComparer && value is not null ? Of(value.GetType()) : null;

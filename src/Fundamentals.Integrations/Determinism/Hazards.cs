@@ -29,12 +29,18 @@ internal static class Hazards
         "HttpClient" or "HttpClientJsonExtensions" => LibraryHazards.OfHttpClient(value),
         "RateLimiter" or "PartitionedRateLimiter" => LibraryHazards.OfRateLimiter(value),
         "MemoryCache" or "IMemoryCache" or "CacheExtensions" => CacheHazards.BeginLookup(value),
-        "SymmetricAlgorithm" when member is "SymmetricAlgorithm.IV" =>
-            PrivateFields.Get(value, "IVValue") is null ? Always(member) : null,
-        "MethodBase" => MemberHazards.Of((MethodBase)value),
-        "PropertyInfo" => ((PropertyInfo)value).GetMethod is { } getter ? MemberHazards.Of(getter) : null,
-        "dynamic" when member is "dynamic.GetHashCode" => HashHazards.Of(value.GetType()),
-        "dynamic" or "argument" => OfObject(value),
+        "SymmetricAlgorithm" => KeyHazards.OfSymmetric(member, value),
+        "MethodBase" or "ConstructorInfo" => ReflectionHazards.Begin((MethodBase)value),
+        "PropertyInfo" => ReflectionHazards.Begin(((PropertyInfo)value).GetMethod),
+        "Type" or "MethodInvoker" => Hazard.Unchecked(member, "MethodInfo.Invoke or a direct call"),
+        "IDbCommand" or "DbCommand" or "SqliteCommand" or "NpgsqlCommand" => SqlHazards.OfCommand(value),
+        "order" => OrderHazards.Of(value, isOrderUsed: member is "order.Used"),
+        "extern" => MemberHazards.Native(member["extern.".Length..]),
+        "unprobed" => Hazard.Unchecked("this statement", "simpler statements, with one call each"),
+        "unbound" => DynamicHazards.Unchecked(member["unbound.".Length..]),
+        "dynamic" => DynamicHazards.Of(member["dynamic.".Length..], value),
+        "argument" => OfObject(value),
+        var type when KeyHazards.IsAsymmetric(type) && !KeyHazards.IsAlwaysRandom(member) => null,
         _ => Always(member) ?? WaitHazards.Of(member, value),
     };
 
@@ -42,6 +48,10 @@ internal static class Hazards
     public static Hazard? Always(string member) => TypeOf(member) switch
     {
         "DateTime" or "DateTimeOffset" => Hazard.WallClock(member, "sim.GetUtcNow() or node.Now"),
+        "File" or "Directory" or "FileSystemInfo" when member.Contains("Time", StringComparison.Ordinal) =>
+            Hazard.WallClock(member, "a timestamp from sim.GetUtcNow(), stored with the data"),
+        "Process" when member is "Process.Start" =>
+            Hazard.Unchecked($"the program behind {member}", "a simulated node, or a result computed before the run"),
         "Environment" or "GC" or "Process" or "ProcessThread" when member is not "Process.WaitForExit" =>
             Hazard.WallClock(member, "client.Now or node.Now"),
         "Stopwatch" => Hazard.WallClock("Stopwatch", "the difference between two readings of client.Now or node.Now"),
@@ -59,7 +69,8 @@ internal static class Hazards
             Hazard.Unseeded(member, "OrderBy(_ => client.Random.NextDouble())"),
         "RandomNumberGenerator" => Hazard.Unseeded("RandomNumberGenerator", SeededStreams),
         "SymmetricAlgorithm" or "RSA" or "DSA" or "ECDsa" or "ECDiffieHellman" or "ECAlgorithm" or "MLKem" or "MLDsa" =>
-            Hazard.Unseeded(member, "fixed keys and IVs, and HMACSHA256 for signatures"),
+            Hazard.Unseeded(member, KeyHazards.Replacement),
+        "HMACSHA1()" or "HMACSHA256()" or "HMACSHA384()" or "HMACSHA512()" => KeyHazards.FirstUse(member),
         "String" or "StringComparer" or "RuntimeHelpers" or "HashCode" => HashHazards.Named(member),
         _ => null,
     };
@@ -84,6 +95,8 @@ internal static class Hazards
     {
         "MemoryCache" or "IMemoryCache" or "CacheExtensions" => CacheHazards.OfKey(value),
         "EqualityComparer" or "IEqualityComparer" => HashHazards.OfCompared(value),
+        "MethodBase" or "PropertyInfo" => ReflectionHazards.OfTarget(value),
+        "RSA" when member is not "RSA.Create" => KeyHazards.OfPadding(value),
         _ => WaitHazards.Begin(value),
     };
 
@@ -104,6 +117,6 @@ internal static class Hazards
         _ => false,
     };
 
-    private static ReadOnlySpan<char> TypeOf(string member) =>
+    public static ReadOnlySpan<char> TypeOf(string member) =>
         member.IndexOf('.') is >= 0 and var dot ? member.AsSpan(0, dot) : member.AsSpan("new ".Length);
 }

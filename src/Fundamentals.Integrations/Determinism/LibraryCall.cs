@@ -11,106 +11,140 @@ internal sealed class LibraryCall
     private const BindingFlags Everything =
         BindingFlags.Instance | BindingFlags.Static | BindingFlags.Public | BindingFlags.NonPublic;
 
-    // A library object rarely changes its clock, so a hot call is judged again only now and then.
-    private const int CallsPerVerdict = 1024;
+    private const string Any = "*";
 
-    private static readonly ConditionalWeakTable<Type, ConcurrentDictionary<string, LibraryCall?>> Calls = [];
+    private static readonly ConcurrentDictionary<(Type Type, string Signature), LibraryCall?> BySignature = new();
+    private static readonly ConcurrentDictionary<MethodBase, LibraryCall> ByMethod = new();
 
-    private readonly ConditionalWeakTable<object, Verdict> _verdicts = [];
+    private readonly ConditionalWeakTable<object, Recheck<Hazard?>> _byObject = [];
+    private readonly ConcurrentDictionary<(long Shape, bool IsArgument), Recheck<Verdict>> _byShape = new();
+    private readonly MethodBase[] _methods;
     private readonly Type[] _passedTypes;
+    private readonly bool _isBaseCall;
 
-    private LibraryCall(MethodBase method, string[] parameters)
+    private LibraryCall(MethodBase[] methods, string[] passed, bool isBaseCall)
     {
-        Method = method;
-        _passedTypes = [.. method.GetParameters()
-            .Where(parameter => parameters.Contains(parameter.Name, StringComparer.Ordinal))
+        (_methods, _isBaseCall) = (methods, isBaseCall);
+        _passedTypes = [.. methods.SelectMany(method => method.GetParameters())
+            .Where(parameter => passed.Contains(parameter.Name, StringComparer.Ordinal))
             .Select(parameter => parameter.ParameterType)];
     }
 
-    public MethodBase Method { get; }
+    public MethodBase Method => _methods[0];
 
-    /// <summary>Finds a member by its name and parameter names; null if it cannot be loaded.</summary>
-    public static LibraryCall? Find(Type type, string signature) => Calls.GetOrCreateValue(type)
-        .GetOrAdd(signature, static (text, owner) => MethodBodies.Try(() => Parse(owner, text.Split(' '))), type);
-
-    public Hazard? HazardOn(object? receiver)
+    private string Name => Method.DeclaringType!.Name.Split('`')[0] switch
     {
-        var verdict = _verdicts.GetOrCreateValue(receiver ?? this);
-        var isCurrent = verdict.Simulation.TryGetTarget(out var judgedIn) && judgedIn == Simulation.Current;
-        if (verdict.Calls++ % CallsPerVerdict == 0 || !isCurrent)
+        var type when Method.IsConstructor => $"new {type}",
+        var type when _methods.DistinctBy(MemberHazards.NameOf).Skip(1).Any() => $"this {type}",
+        var type => $"{type}.{MemberHazards.NameOf(Method)}",
+    };
+
+    /// <summary>Finds the methods that match a signature; null if there are none or they cannot be loaded.</summary>
+    public static LibraryCall? Find(Type type, string signature) =>
+        BySignature.GetOrAdd((type, signature), static key => MethodBodies.Try(() => Parse(key.Type, key.Signature)));
+
+    /// <summary>Gets the call of a method that is only known at run time; null if no library declares it.</summary>
+    public static LibraryCall? Of(MethodBase method) => LibraryAssemblies.Declare(method.DeclaringType)
+        ? ByMethod.GetOrAdd(method, static only => new([only], [], isBaseCall: false))
+        : null;
+
+    /// <summary>Judges the call with this receiver, which is null for a static member.</summary>
+    public Hazard? HazardOn(object? receiver) => HazardOf(receiver, isArgument: false);
+
+    /// <summary>Finds what an argument adds to the hazards that the call has anyway.</summary>
+    public Hazard? HazardFrom(object argument) => HazardOf(argument, isArgument: true);
+
+    private static LibraryCall? Parse(Type type, string signature)
+    {
+        var isBaseCall = signature.StartsWith("base.", StringComparison.Ordinal);
+        var words = signature[(isBaseCall ? "base.".Length : 0)..].Split(' ');
+        var parameters = Array.ConvertAll(words[1..], word => word.Split(':'));
+        var members = words[0] == Any
+            ? type.GetInterfaces().Prepend(type).SelectMany(contract => contract.GetMethods())
+            : words[0].Split('|').SelectMany(name => type.GetMember(name, Everything)).OfType<MethodBase>();
+        var best = members.GroupBy(method => parameters is [[Any]] ? 0 : Score(method, parameters))
+            .Where(overloads => overloads.Key >= 0)
+            .MaxBy(overloads => overloads.Key);
+        return best is null ? null : new LibraryCall([.. best], [.. parameters.Select(parts => parts[0])], isBaseCall);
+    }
+
+    // The names must match. Types only break ties, because arrays and type parameters are spelled differently.
+    private static int Score(MethodBase method, string[][] wanted)
+    {
+        var parameters = method.GetParameters();
+        return parameters.Select(parameter => parameter.Name)
+            .SequenceEqual(wanted.Select(parts => parts[0].TrimEnd('?')), StringComparer.Ordinal)
+            ? parameters.Zip(wanted).Count(pair => pair.First.ParameterType.Name == pair.Second[^1])
+            : -1;
+    }
+
+    private Hazard? HazardOf(object? root, bool isArgument)
+    {
+        var known = _byObject.GetOrCreateValue(root ?? this);
+        if (!known.IsDue())
+            return known.Value;
+        var objects = LibraryObjects.Of(root);
+        var verdict = _byShape.GetOrAdd((objects.Shape, isArgument), static _ => new());
+        if ((verdict.IsDue() && verdict.Value?.IsCurrent() != true) || verdict.Value is null)
+            verdict.Value = Judge(root, objects, isArgument);
+        return known.Value = verdict.Value.Hazard;
+    }
+
+    private Verdict Judge(object? root, LibraryObjects objects, bool isArgument)
+    {
+        var scan = MethodBodies.Try(() => new LibraryScan(isArgument ? _methods : EntriesIn(root), objects));
+        var hazards = MethodBodies.Try(() => scan?.Hazards(_passedTypes).ToList())
+            ?? [Hazard.Unchecked("code that cannot be loaded", "a result computed before the run")];
+        var without = isArgument ? MethodBodies.Try(() => new LibraryScan(_methods, new()).Hazards([]).ToList()) : null;
+        var hazard = hazards.Except(without ?? []).FirstOrDefault();
+        return new(hazard is null ? null : hazard with { Api = $"{hazard.Api} in {Name}" }, scan?.StaticFields ?? []);
+    }
+
+    private MethodBase[] EntriesIn(object? receiver) =>
+    [
+        .. _methods.SelectMany(method =>
+            method is MethodInfo { IsVirtual: true } call && receiver is not null && !_isBaseCall
+                ? Overrides.In(receiver.GetType())[MemberId.SlotOf(call)].DefaultIfEmpty(call)
+                : (IEnumerable<MethodBase>)[method]),
+    ];
+
+    private sealed class Verdict(Hazard? hazard, List<FieldInfo> staticFields)
+    {
+        private readonly List<FieldInfo> _staticFields = staticFields;
+        private readonly long _shape = ShapeOf(staticFields);
+
+        public Hazard? Hazard => hazard;
+
+        public bool IsCurrent() => ShapeOf(_staticFields) == _shape;
+
+        private static long ShapeOf(List<FieldInfo> fields)
         {
-            verdict.Simulation.SetTarget(Simulation.Current!);
-            verdict.Hazard = MethodBodies.Try(() => Judge(receiver));
+            var objects = new LibraryObjects();
+            fields.ForEach(objects.AddStatic);
+            return objects.Shape;
         }
-
-        return verdict.Hazard;
     }
 
-    private static LibraryCall? Parse(Type type, string[] words)
+    /// <summary>A result that rarely changes, so a hot call checks it less and less often in each simulation.</summary>
+    private sealed class Recheck<T>
     {
-        var names = words[1..].Select(name => name.TrimEnd('?'));
-        var method = type.GetMember(words[0], Everything).OfType<MethodBase>().FirstOrDefault(overload => overload
-            .GetParameters().Select(parameter => parameter.Name).SequenceEqual(names, StringComparer.Ordinal));
-        return method is null ? null : new LibraryCall(method, words[1..]);
-    }
+        private const int MaxInterval = 1024;
 
-    private Hazard? Judge(object? receiver)
-    {
-        var entry = LibraryScan.Of(Method is MethodInfo method ? OverrideOf(method, receiver) ?? method : Method);
-        var objects = new LibraryObjects(receiver, entry);
-        var read = objects.ReadBy(entry).ToList();
-        var dispatched = entry.VirtualCalls
-            .SelectMany(call => read.Prepend(receiver).Select(target => OverrideOf(call, target)))
-            .Concat(Method.IsConstructor ? [] : read.OfType<Delegate>().Select(stored => stored.Method))
-            .Where(callee => LibraryScan.IsLibrary(callee?.DeclaringType))
-            .Select(callee => LibraryScan.Of(callee!));
-        var hazard = entry.Hazards.Where(found => !IsFallback(found, objects))
-            .Concat(read.Select(Hazards.OfObject))
-            .Concat(dispatched.SelectMany(scan => scan.Hazards.Concat(objects.ReadBy(scan).Select(Hazards.OfObject))))
-            .FirstOrDefault(found => found is not null);
-        return hazard is null ? null : hazard with { Api = $"{hazard.Api} in {Name}" };
-    }
+        private readonly WeakReference<Simulation?> _simulation = new(null);
+        private int _calls;
 
-    private string Name => Method.IsConstructor
-        ? $"new {Method.DeclaringType!.Name.Split('`')[0]}"
-        : $"{Method.DeclaringType!.Name.Split('`')[0]}.{Method.Name.Replace("get_", "", StringComparison.Ordinal)}";
+        public T? Value { get; set; }
 
-    // As in `clock?.GetUtcNow() ?? DateTime.UtcNow`: the library was given a replacement, so assume that it uses it.
-    private bool IsFallback(Hazard hazard, LibraryObjects objects) => objects.All
-        .Where(value => Hazards.OfObject(value) is null)
-        .SelectMany(value => value.GetType().GetInterfaces().Prepend(value.GetType()))
-        .Concat(_passedTypes)
-        .Any(type => hazard.IsWallClock ? IsClock(type) : type.IsAssignableTo(typeof(Random)));
-
-    private static bool IsClock(Type type) =>
-        type.IsAssignableTo(typeof(TimeProvider))
-        || type == typeof(Func<DateTime>) || type == typeof(Func<DateTimeOffset>)
-        || type == typeof(DateTime?) || type == typeof(DateTimeOffset?)
-        || (type.IsInterface && type.Name.EndsWith("Clock", StringComparison.Ordinal));
-
-    private static MethodInfo? OverrideOf(MethodInfo method, object? target)
-    {
-        if (!method.IsVirtual || target?.GetType() is not { } type || !LibraryScan.IsLibrary(type))
-            return null;
-        if (method.DeclaringType is not { IsInterface: true } contract)
+        public bool IsDue()
         {
-            return Array.Find(type.GetMethods(Everything), candidate =>
-                candidate.GetBaseDefinition().HasSameMetadataDefinitionAs(method.GetBaseDefinition()));
+            _simulation.TryGetTarget(out var last);
+            if (last != Simulation.Current)
+            {
+                _simulation.SetTarget(Simulation.Current);
+                _calls = 0;
+            }
+
+            return int.IsPow2(++_calls) || _calls % MaxInterval == 0;
         }
-
-        return Array.Find(type.GetInterfaces(), contract.HasSameMetadataDefinitionAs) is { } implemented
-            && type.GetInterfaceMap(implemented) is var map
-            && Array.FindIndex(map.InterfaceMethods, method.HasSameMetadataDefinitionAs) is >= 0 and var slot
-                ? map.TargetMethods[slot]
-                : null;
-    }
-
-    private sealed class Verdict
-    {
-        public WeakReference<Simulation> Simulation { get; } = new(null!);
-
-        public int Calls { get; set; }
-
-        public Hazard? Hazard { get; set; }
     }
 }

@@ -7,30 +7,52 @@ namespace Fundamentals.Integrations;
 internal static class MemberHazards
 {
     // Hash codes are left out: in compiled code, they nearly always serve a hash table.
-    private static readonly HashSet<string> Listed =
-    [
-        .. from line in ProbedMembers.All.Split('\n')
-           let words = line.Split(' ', StringSplitOptions.TrimEntries)
-           where words[0] is "new" or "static" or "result" || line.Contains("Stopwatch", StringComparison.Ordinal)
-           from name in words[0] == "new" ? [".ctor"] : words[2..]
-           where name != nameof(GetHashCode) && words[1] != typeof(HashCode).FullName
-           select $"{words[1]}.{name}",
-    ];
+    private static readonly ILookup<string, string> Kinds = (
+        from words in ProbedMembers.Lines()
+        from name in words[0] == "new" ? [".ctor"] : words[2..]
+        where name != nameof(GetHashCode) && words[1] != typeof(HashCode).FullName
+        select (Member: $"{words[1]}.{name}", Kind: words[0])).ToLookup(entry => entry.Member, entry => entry.Kind);
+
+    public static Hazard Native(string name) =>
+        Hazard.Unchecked($"the native code behind {name}", "managed code, or a result computed before the run");
+
+    public static Hazard? OfNative(MethodBase method) =>
+        method.Attributes.HasFlag(MethodAttributes.PinvokeImpl) ? Native(method.Name) : null;
+
+    /// <summary>Gets the name of a method, or of the property that it is an accessor of.</summary>
+    public static string NameOf(MethodBase method) =>
+        method.Name is ['g' or 's', 'e', 't', '_', .. var name] ? name : method.Name;
 
     public static Hazard? Of(MethodBase method)
     {
-        if (method.DeclaringType is not { } type)
+        if (method.DeclaringType is not { } type || method.Name.StartsWith("set_", StringComparison.Ordinal))
             return null;
-        var typeName = type.Name.Split('`')[0];
-        var name = method.Name.StartsWith("get_", StringComparison.Ordinal) ? method.Name["get_".Length..] : method.Name;
+        var (typeName, name) = (type.Name.Split('`')[0], NameOf(method));
         var label = method.IsConstructor ? $"new {typeName}" : $"{typeName}.{name}";
-        return label switch
+        var kinds = Kinds[$"{type.Namespace}.{typeName}.{name}"];
+        return !kinds.Any() ? OfNative(method) : label switch
         {
             "new Random" => method.GetParameters().Length == 0 ? Seeds.NoSeed : null,
             "Task.Delay" or "Task.WaitAsync" or "new PeriodicTimer" or "new CancellationTokenSource"
                 or "CancellationTokenSource.CancelAfter" => TakesRealDuration(method) ? Hazards.OfTimer(label) : null,
-            _ => Listed.Contains($"{type.Namespace}.{typeName}.{name}") ? Hazards.Always(label) : null,
+            _ when typeName.EndsWith("Command", StringComparison.Ordinal) =>
+                SqlHazards.Unchecked($"the SQL of {label}"),
+            _ when typeName == "Stopwatch" || kinds.Any(kind => kind is "new" or "static" or "result") =>
+                Hazards.Always(label),
+            _ when kinds.Contains("outcome", StringComparer.Ordinal) => OfOutcome(method, label, typeName),
+            _ => null,
         };
+    }
+
+    // Whether a wait times out shows only in its result.
+    private static Hazard? OfOutcome(MethodBase method, string label, string type)
+    {
+        var parameters = method.GetParameters().Select(parameter => parameter.Name).ToList();
+        if (KeyHazards.IsAsymmetric(type))
+            return parameters is ["keySizeInBits" or "curve"] ? Hazards.Always(label) : null;
+        return parameters.Exists(name => name is "timeout" or "millisecondsTimeout" or "milliseconds")
+            ? Hazard.Unchecked($"the timeout of {label}", WaitHazards.Replacement)
+            : null;
     }
 
     private static bool TakesRealDuration(MethodBase method)

@@ -5,6 +5,9 @@ internal static class ProbedMembers
 {
     public const string All = Clocks + Timers + Waits + Randomness + Cryptography + Hashes + Libraries + Indirect;
 
+    /// <summary>Groups that are probed only once a notebook mentions one of the words after "when".</summary>
+    public const string Optional = Keys + OutsideWorld + Reflection + Collections;
+
     private const string Clocks = """
         static System.DateTime Now UtcNow Today
         static System.DateTimeOffset Now UtcNow
@@ -15,6 +18,7 @@ internal static class ProbedMembers
         static System.Diagnostics.Stopwatch StartNew GetTimestamp GetElapsedTime
         receiver System.Diagnostics.Stopwatch Start Restart Stop Elapsed ElapsedMilliseconds ElapsedTicks
         result System.Diagnostics.Process StartTime TotalProcessorTime UserProcessorTime PrivilegedProcessorTime
+        result System.Diagnostics.Process Start ExitTime
         result System.Diagnostics.ProcessThread StartTime TotalProcessorTime UserProcessorTime PrivilegedProcessorTime
         result System.Diagnostics.Activity Start
         result System.Diagnostics.ActivitySource StartActivity
@@ -126,8 +130,93 @@ internal static class ProbedMembers
 
     private const string Indirect = """
         receiver System.Reflection.MethodBase Invoke
+        argument System.Reflection.MethodBase Invoke
+        receiver System.Reflection.ConstructorInfo Invoke
         receiver System.Reflection.PropertyInfo GetValue
+        argument System.Reflection.PropertyInfo GetValue
         receiver System.Linq.Expressions.Expression Compile
         receiver System.Linq.Expressions.LambdaExpression Compile
+
         """;
+
+    private const string Keys = """
+        when RSA RSACryptoServiceProvider DSA ECDsa ECDiffieHellman Aes TripleDES SymmetricAlgorithm
+        bare System.Security.Cryptography.RSA Create
+        bare System.Security.Cryptography.DSA Create
+        bare System.Security.Cryptography.ECDsa Create
+        bare System.Security.Cryptography.ECDiffieHellman Create
+        new System.Security.Cryptography.RSACryptoServiceProvider
+        receiver System.Security.Cryptography.AsymmetricAlgorithm FromXmlString ToXmlString ImportFromPem
+        receiver System.Security.Cryptography.AsymmetricAlgorithm ImportFromEncryptedPem ImportSubjectPublicKeyInfo
+        receiver System.Security.Cryptography.AsymmetricAlgorithm ImportPkcs8PrivateKey ImportEncryptedPkcs8PrivateKey
+        receiver System.Security.Cryptography.AsymmetricAlgorithm ExportPkcs8PrivateKey ExportPkcs8PrivateKeyPem
+        receiver System.Security.Cryptography.AsymmetricAlgorithm ExportSubjectPublicKeyInfo
+        receiver System.Security.Cryptography.AsymmetricAlgorithm ExportSubjectPublicKeyInfoPem
+        receiver System.Security.Cryptography.RSA ImportParameters ImportRSAPrivateKey ImportRSAPublicKey
+        receiver System.Security.Cryptography.RSA ExportParameters ExportRSAPrivateKey ExportRSAPublicKey
+        receiver System.Security.Cryptography.RSA ExportRSAPrivateKeyPem ExportRSAPublicKeyPem
+        receiver System.Security.Cryptography.RSA SignData SignHash TrySignData TrySignHash
+        argument System.Security.Cryptography.RSA SignData SignHash TrySignData TrySignHash
+        receiver System.Security.Cryptography.DSA ImportParameters ExportParameters
+        result System.Security.Cryptography.DSA SignData CreateSignature
+        receiver System.Security.Cryptography.ECAlgorithm ImportParameters ImportECPrivateKey
+        receiver System.Security.Cryptography.ECAlgorithm ExportParameters ExportECPrivateKey ExportECPrivateKeyPem
+        receiver System.Security.Cryptography.ECDiffieHellman PublicKey DeriveKeyMaterial DeriveRawSecretAgreement
+        receiver System.Security.Cryptography.ECDiffieHellman DeriveKeyFromHash DeriveKeyFromHmac
+        receiver System.Security.Cryptography.SymmetricAlgorithm Key EncryptCbc EncryptCfb EncryptEcb
+        receiver System.Security.Cryptography.SymmetricAlgorithm TryEncryptCbc TryEncryptCfb TryEncryptEcb
+        bare System.Security.Cryptography.SymmetricAlgorithm CreateEncryptor
+        when HMACSHA1 HMACSHA256 HMACSHA384 HMACSHA512
+        bare System.Security.Cryptography.HMACSHA1 .ctor
+        bare System.Security.Cryptography.HMACSHA256 .ctor
+        bare System.Security.Cryptography.HMACSHA384 .ctor
+        bare System.Security.Cryptography.HMACSHA512 .ctor
+
+        """;
+
+    private const string OutsideWorld = """
+        when File Directory FileInfo DirectoryInfo FileSystemInfo
+        static System.IO.File GetCreationTime GetLastWriteTime GetLastAccessTime
+        static System.IO.File GetCreationTimeUtc GetLastWriteTimeUtc GetLastAccessTimeUtc
+        static System.IO.Directory GetCreationTime GetLastWriteTime GetLastAccessTime
+        static System.IO.Directory GetCreationTimeUtc GetLastWriteTimeUtc GetLastAccessTimeUtc
+        result System.IO.FileSystemInfo CreationTime LastWriteTime LastAccessTime
+        result System.IO.FileSystemInfo CreationTimeUtc LastWriteTimeUtc LastAccessTimeUtc
+        when DllImport DllImportAttribute
+        calls extern
+        when SqliteConnection SqliteCommand DbConnection DbCommand IDbConnection IDbCommand Npgsql
+        receiver System.Data.IDbCommand ExecuteNonQuery ExecuteScalar ExecuteReader
+        receiver System.Data.Common.DbCommand ExecuteNonQuery ExecuteScalar ExecuteReader
+        receiver System.Data.Common.DbCommand ExecuteNonQueryAsync ExecuteScalarAsync ExecuteReaderAsync
+        receiver Microsoft.Data.Sqlite.SqliteCommand ExecuteReader ExecuteReaderAsync
+        receiver Npgsql.NpgsqlCommand ExecuteReader ExecuteReaderAsync
+
+        """;
+
+    private const string Reflection = """
+        when CreateDelegate GetDelegateForFunctionPointer InvokeMember MethodInvoker
+        result System.Reflection.MethodInfo CreateDelegate
+        static System.Delegate CreateDelegate
+        static System.Runtime.InteropServices.Marshal GetDelegateForFunctionPointer
+        receiver System.Type InvokeMember
+        receiver System.Reflection.MethodInvoker Invoke
+
+        """;
+
+    private const string Collections = """
+        when ConcurrentDictionary Hashtable
+        calls enumerate
+        unordered System.Collections.Concurrent.ConcurrentDictionary GetEnumerator
+        unordered System.Collections.Hashtable GetEnumerator
+        when ImmutableHashSet ImmutableDictionary ToImmutableHashSet ToImmutableDictionary
+        calls enumerate
+        unordered System.Collections.Immutable.ImmutableHashSet GetEnumerator
+        unordered System.Collections.Immutable.ImmutableDictionary GetEnumerator
+
+        """;
+
+    /// <summary>Splits both lists into lines of words: a kind, a type and members.</summary>
+    public static IEnumerable<string[]> Lines() => (All + Optional).Split('\n')
+        .Select(line => line.Split(' ', StringSplitOptions.TrimEntries))
+        .Where(words => words.Length >= 2);
 }

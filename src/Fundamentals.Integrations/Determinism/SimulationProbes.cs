@@ -13,15 +13,20 @@ public static class SimulationProbes
     /// <summary>The members to probe. Each line has the kind of probe, a type and some of its members.</summary>
     public const string Members = ProbedMembers.All;
 
-    /// <summary>The parameters of those members that take a timeout, a seed, a key, or the size of a new key.</summary>
-    public const string Parameters = "timeout millisecondsTimeout milliseconds Seed key obj keySizeInBits curve";
+    /// <summary>More members, in groups that a notebook pays for only once it mentions one of their words.</summary>
+    public const string OptionalMembers = ProbedMembers.Optional;
+
+    /// <summary>The parameters of those members that take a timeout, seed, key, target, key size or padding.</summary>
+    public const string Parameters =
+        "timeout millisecondsTimeout milliseconds Seed key obj keySizeInBits curve padding";
 
     /// <summary>
-    /// The assemblies and assembly name prefixes that are not scanned: those that <see cref="Members"/> covers, the
-    /// course's own, and the labs' clients for real servers.
+    /// The assemblies and assembly name prefixes that are not scanned, besides the runtime's own: those that
+    /// <see cref="Members"/> covers, the course's own, and the labs' clients for real servers.
     /// </summary>
     public const string KnownAssemblies = """
-        System mscorlib netstandard Microsoft.CSharp Microsoft.Win32 Fundamentals Polly.Core Plotly MessagePack
+        mscorlib netstandard Microsoft.CSharp Microsoft.Win32 Fundamentals Polly.Core Plotly MessagePack
+        System.IO.Hashing System.Threading.RateLimiting
         OpenTelemetry Microsoft.Data.Sqlite Microsoft.AspNetCore Npgsql StackExchange.Redis Yarp
         Microsoft.Extensions.Caching.Memory Microsoft.Extensions.Caching.Abstractions Microsoft.Extensions.Logging
         Microsoft.Extensions.DependencyInjection Microsoft.Extensions.Options Microsoft.Extensions.Primitives
@@ -38,11 +43,16 @@ public static class SimulationProbes
             return value;
         if (member is "Expression.Compile" or "LambdaExpression.Compile")
             return (T)ExpressionProbes.AddTo(value, location);
+        if (value is Delegate created && member is "MethodInfo.CreateDelegate" or "Delegate.CreateDelegate"
+            or "Marshal.GetDelegateForFunctionPointer")
+            return (T)(object)DelegateProbes.AddTo(created, member, location);
         if (value is CancellationTokenSource source && Hazards.SetsRealTimeout(member, source))
             RealTimers.Remember(source);
         if (member == "new Random")
             Seeds.Apply(value);
         var site = new ProbeSite(location, constructing);
+        if (KeyHazards.IsAsymmetric(Hazards.TypeOf(member)) && KeyHazards.Generates(member, value))
+            site.Report(KeyHazards.FirstUse(member));
         if (site.IsObserved)
             site.Report(Hazards.Of(member, value));
         return value;
@@ -56,16 +66,44 @@ public static class SimulationProbes
     /// <summary>Warns if simulated code calls a library that uses the wall clock or unseeded randomness.</summary>
     /// <param name="value">The receiver or the new object, which is returned; null for a static member.</param>
     /// <param name="type">The type that declares the member.</param>
-    /// <param name="signature">The method's name and parameter names, with "?" after omitted parameters.</param>
+    /// <param name="signature">
+    /// The method's name and each parameter as "name:Type", with "?" after the name if it is omitted. "|" separates
+    /// alternative names, "*" matches any name or any parameters, and the prefix "base." marks a non-virtual call.
+    /// </param>
     /// <param name="location">The cell and line.</param>
     /// <param name="constructing">The type whose constructor or initializer makes the call, if any.</param>
     public static T Called<T>(T value, Type type, string signature, string location, Type? constructing)
     {
-        if (value is Random random && signature.StartsWith(".ctor", StringComparison.Ordinal))
+        ArgumentNullException.ThrowIfNull(type);
+        ArgumentNullException.ThrowIfNull(signature);
+        var isConstructor = signature.StartsWith(".ctor", StringComparison.Ordinal);
+        if (value is Random random && isConstructor)
             Seeds.Inherit(random, LibraryCall.Find(type, signature)?.Method);
-        var site = new ProbeSite(location, constructing);
-        if (site.IsObserved)
+
+        // No cell calls a compiled state machine's handlers, so they are judged when it is created or handed over.
+        var isCompiledNode = value is IStateMachine && (isConstructor || type == typeof(IStateMachine))
+            && LibraryAssemblies.Implement(value.GetType());
+        var site = new ProbeSite(location, isCompiledNode ? value!.GetType() : constructing);
+        if (isCompiledNode && isConstructor)
+            site.Report(LibraryCall.Find(typeof(IStateMachine), "* *")?.HazardOn(value));
+        if (!site.IsObserved)
+            return value;
+        if (value is Delegate callback && type.IsAssignableTo(typeof(Delegate)))
+            site.Report(LibraryCall.Of(callback.Method)?.HazardOn(callback.Target));
+        else if (LibraryAssemblies.Declare(type) || LibraryAssemblies.Implement(value?.GetType()))
             site.Report(LibraryCall.Find(type, signature)?.HazardOn(value));
+        return value;
+    }
+
+    /// <summary>
+    /// Warns if simulated code gives a library an object that uses the wall clock or unseeded randomness.
+    /// </summary>
+    /// <inheritdoc cref="Called{T}(T, Type, string, string, Type)"/>
+    public static T Passed<T>(T value, Type type, string signature, string location, Type? constructing)
+    {
+        var site = new ProbeSite(location, constructing);
+        if (value is not null && site.IsObserved)
+            site.Report(Hazards.OfObject(value) ?? LibraryCall.Find(type, signature)?.HazardFrom(value));
         return value;
     }
 

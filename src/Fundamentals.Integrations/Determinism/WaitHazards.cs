@@ -5,6 +5,8 @@ namespace Fundamentals.Integrations;
 /// <summary>Reports waits whose timeout passed in real time. One that succeeds or only polls is correct.</summary>
 internal static class WaitHazards
 {
+    public const string Replacement = "await task.WaitAsync(timeout, sim) or node.SetTimer";
+
     [ThreadStatic]
     private static bool HasTimeout;
 
@@ -23,7 +25,7 @@ internal static class WaitHazards
         if (result is Task { IsCompleted: false })
             return Hazard.WallClock(member, "a Queue of TaskCompletionSource and WaitAsync(timeout, sim)");
         return result is false or -1 or WaitHandle.WaitTimeout
-            ? Hazard.WallClock($"the timeout of {member}", "await task.WaitAsync(timeout, sim) or node.SetTimer")
+            ? Hazard.WallClock($"the timeout of {member}", Replacement)
             : null;
     }
 }

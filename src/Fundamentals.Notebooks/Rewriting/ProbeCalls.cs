@@ -9,6 +9,10 @@ internal sealed class ProbeCalls(string target, Lazy<SemanticModel> model)
     private readonly List<(SyntaxNode Node, string Prefix, string Suffix)> _calls = [];
     private readonly TextEdits _edits = new();
 
+    public bool IsEmpty => _calls.Count == 0 && _edits.IsEmpty;
+
+    public IEnumerable<SyntaxNode> Sites => _calls.Select(call => call.Node);
+
     public static string NameOf(ITypeSymbol type) => type.ToDisplayString(SymbolDisplayFormat.FullyQualifiedFormat);
 
     /// <summary>Tells whether a value is the tail of <c>a?.b.c</c>, which is not an expression by itself.</summary>
@@ -35,12 +39,22 @@ internal sealed class ProbeCalls(string target, Lazy<SemanticModel> model)
             AfterVoid(use.Syntax, code);
         else if (use.HasPlainResult)
             AfterValue(use.Syntax, code);
+        else if (use.IsAssigned
+            && use.Syntax.Parent is AssignmentExpressionSyntax { Parent: not InitializerExpressionSyntax } assignment)
+            AfterValue(assignment, code);
     }
 
     public void AfterValue(SyntaxNode value, string code)
     {
         if (!IsChainTail(value))
             Around(value, new Probe(target, "Then", "," + code));
+    }
+
+    /// <summary>Runs code before the statement that contains a node, if that statement is in a block.</summary>
+    public void BeforeStatement(SyntaxNode node, string code)
+    {
+        if (node.FirstAncestorOrSelf<StatementSyntax>(statement => statement.Parent is BlockSyntax) is { } statement)
+            _edits.Insert(statement.SpanStart, $"{code};");
     }
 
     /// <summary>Gives a type to a method group or target-typed expression, so a generic probe can infer it.</summary>

@@ -7,7 +7,7 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// <summary>Fits a plan's probes to the form of a use, so that each receives the value it expects.</summary>
 internal sealed class ProbePlacement(ProbeSet probes, ProbeCalls calls)
 {
-    private const string NoValue = "(object)null";
+    public const string NoValue = "(object)null";
 
     public void Place(ProbedUse use, ProbePlan plan)
     {
@@ -23,6 +23,15 @@ internal sealed class ProbePlacement(ProbeSet probes, ProbeCalls calls)
             PlaceOnArguments(use, argument);
         if (plan.Result is { } result)
             PlaceOnResult(use, result);
+    }
+
+    /// <summary>Runs a probe that needs no value after each call.</summary>
+    public void PlaceAfter(ProbedUse use, Probe probe)
+    {
+        if (use.Operation is IMethodReferenceOperation)
+            PlaceInDelegate(use, new(null, null, probe));
+        else if (use.IsVoid || use.HasPlainResult)
+            calls.After(use, probe.On("0"));
     }
 
     /// <summary>Wraps a dynamic value without making the probe's own call dynamic.</summary>
@@ -56,7 +65,7 @@ internal sealed class ProbePlacement(ProbeSet probes, ProbeCalls calls)
     }
 
     // An extension method that is called as a static one can have these as its receiver.
-    private static bool IsTargetTyped(SyntaxNode value) => value is AnonymousFunctionExpressionSyntax
+    public static bool IsTargetTyped(SyntaxNode value) => value is AnonymousFunctionExpressionSyntax
         or LiteralExpressionSyntax or CollectionExpressionSyntax or ImplicitObjectCreationExpressionSyntax;
 
     private void PlaceOnArguments(ProbedUse use, Probe probe)

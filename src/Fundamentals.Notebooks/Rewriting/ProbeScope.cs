@@ -23,7 +23,9 @@ internal sealed class ProbeScope
     /// <summary>Takes note of a cell that compiled, and of the packages that it added.</summary>
     public void Observe(CSharpCompilation cell, IEnumerable<MetadataReference> packages)
     {
-        _probes = ProbeSet.DeclaredIn(cell) ?? _probes;
+        // Importing the same probes again must not forget the words that earlier cells mentioned.
+        if (ProbeSet.DeclaredIn(cell) is { } declared && declared.Target != _probes?.Target)
+            _probes = declared;
         _assemblies.UnionWith(cell.DirectiveReferences.Concat(packages)
             .Select(reference => cell.GetAssemblyOrModuleSymbol(reference)?.Name).OfType<string>());
     }
@@ -33,16 +35,29 @@ internal sealed class ProbeScope
     {
         if (_probes is not { } probes)
             yield break;
-        foreach (var type in root.DescendantNodes().OfType<ClassDeclarationSyntax>())
+        foreach (var node in root.DescendantNodes())
         {
-            if (type.BaseList?.Types.FirstOrDefault()?.Type.GetLastToken().ValueText is { } name && IsListed(name))
+            if (node is SimpleNameSyntax word)
+                _probes = probes = probes.Mentioning(word.Identifier.ValueText);
+            else if (node is ClassDeclarationSyntax { BaseList.Types: [var first, ..] } type
+                && IsListed(first.Type.GetLastToken().ValueText))
                 _subclasses.Add(type.Identifier.ValueText);
         }
 
         // Only a notebook with a library of its own pays for binding every name.
-        if (addsPackages || root.GetReferenceDirectives().Count > 0 || _assemblies.Any(probes.IsLibrary))
-            yield return new ProbeWriter(probes, model, IsListed, hasLibraries: true).Write(root);
-        yield return new ProbeWriter(probes, model, IsListed, hasLibraries: false).Write(root);
+        var hasLibraries = _assemblies.Any(probes.IsLibrary);
+        if (hasLibraries)
+            _probes = probes = probes.WithAllGroups();
+        var mayCallLibraries = hasLibraries || addsPackages || root.GetReferenceDirectives().Count > 0;
+        var depth = mayCallLibraries ? ProbeDepth.IndirectCalls : ProbeDepth.Listed;
+        var complete = new ProbeWriter(probes, model, IsListed, depth);
+        yield return complete.Write(root, wanted: []);
+
+        // Fewer probes can't fix an error in the cell itself.
+        if (model.Value.GetDiagnostics().Any(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error))
+            yield break;
+        while (depth-- > ProbeDepth.None)
+            yield return new ProbeWriter(probes, model, IsListed, depth).Write(root, complete.Sites);
 
         bool IsListed(string type) => probes.IsConstructor(type) || _subclasses.Contains(type);
     }

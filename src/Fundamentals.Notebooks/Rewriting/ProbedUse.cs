@@ -45,6 +45,14 @@ internal sealed record ProbedUse(IOperation Operation, ISymbol Member, IOperatio
         _ => null,
     };
 
+    /// <summary>
+    /// Gets what stands for <c>a</c> in the rest of <c>a?.b</c>; for any other value, the value itself.
+    /// </summary>
+    public static IOperation ThroughConditionalAccess(IOperation value) =>
+        value.Parent is IConditionalAccessOperation access && access.Operation == value
+            ? access.WhenNotNull.Descendants().OfType<IConditionalAccessInstanceOperation>().FirstOrDefault() ?? value
+            : value;
+
     /// <summary>Finds the whole call or member access that a name belongs to.</summary>
     public static SyntaxNode SyntaxOf(SimpleNameSyntax name)
     {

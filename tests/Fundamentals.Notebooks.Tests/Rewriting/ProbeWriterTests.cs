@@ -41,5 +41,16 @@ public sealed class ProbeWriterTests : IDisposable
             (await _session.RunAsync("Math.Abs(1); if (false) v = null;")).OfType<StreamOutput>().First().Text);
     }
 
+    [Fact]
+    public async Task Run_ProbeDoesNotCompile_ReportsTheStatementAsUnprobed()
+    {
+        await _session.ValueAsync(Probes.Replace("Used<T>(T value, string member, string location, Type constructing)",
+            "Used<T>(T value, string member, string location, Type constructing) where T : struct"));
+        await _session.ValueAsync("using CellProbes = Printer;");
+
+        Assert.Equal("", await _session.StdoutAsync("void Make() { var version = new Version(1, 2); }"));
+        Assert.Equal("unprobed.Statement=0;", await _session.StdoutAsync("Make();"));
+    }
+
     public void Dispose() => _session.Dispose();
 }

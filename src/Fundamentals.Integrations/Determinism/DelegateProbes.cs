@@ -1,0 +1,48 @@
+using System.Reflection.Emit;
+
+namespace Fundamentals.Integrations;
+
+/// <summary>
+/// Adds a probe to a delegate that was created by reflection, so that it is checked wherever it is called.
+/// </summary>
+internal static class DelegateProbes
+{
+    public static Delegate AddTo(Delegate original, string member, string location)
+    {
+        var native = member.StartsWith("Marshal.", StringComparison.Ordinal) ? MemberHazards.Native(member) : null;
+        var (method, target) = (original.Method, original.Target);
+        var listed = native ?? MemberHazards.Of(method);
+        var library = LibraryCall.Of(method);
+
+        // Other delegates stay as they are, because a probe changes what they are equal to.
+        var mayHaveReceiver = !method.IsStatic && (target is null || Hazards.OfObject(target) is not null);
+        return listed is null && library is null && !mayHaveReceiver
+            ? original
+            : Delegate.Combine(Stub(original.GetType(), Check), original);
+
+        void Check(object? firstArgument)
+        {
+            var site = new ProbeSite(location, constructing: null);
+            var receiver = method.IsStatic ? null : target ?? firstArgument;
+            if (site.IsObserved)
+                site.Report(listed ?? Hazards.OfObject(receiver) ?? library?.HazardOn(receiver));
+        }
+    }
+
+    // A multicast delegate returns the result of its last part, so the stub's default result is dropped.
+    private static Delegate Stub(Type delegateType, Action<object?> check)
+    {
+        var invoke = delegateType.GetMethod("Invoke")!;
+        Type[] parameters = [check.GetType(), .. invoke.GetParameters().Select(parameter => parameter.ParameterType)];
+        var stub = new DynamicMethod("Probe", invoke.ReturnType, parameters, restrictedSkipVisibility: true);
+        var il = stub.GetILGenerator();
+        var hasObject = parameters is [_, { IsValueType: false, HasElementType: false, IsFunctionPointer: false }, ..];
+        il.Emit(OpCodes.Ldarg_0);
+        il.Emit(hasObject ? OpCodes.Ldarg_1 : OpCodes.Ldnull);
+        il.Emit(OpCodes.Callvirt, check.GetType().GetMethod("Invoke")!);
+        if (invoke.ReturnType != typeof(void))
+            il.Emit(OpCodes.Ldloc, il.DeclareLocal(invoke.ReturnType));
+        il.Emit(OpCodes.Ret);
+        return stub.CreateDelegate(delegateType, check);
+    }
+}

@@ -1,0 +1,40 @@
+using System.Collections;
+using Fundamentals.Simulator;
+
+namespace Fundamentals.Integrations;
+
+/// <summary>Reports the enumeration of a collection whose order differs between processes or machines.</summary>
+internal static class OrderHazards
+{
+    private const string Replacement = "Order() or OrderBy(…) before enumerating, or a sorted collection";
+
+    /// <param name="collection">The collection that is enumerated.</param>
+    /// <param name="isOrderUsed">Whether the cell visibly depends on the order, rather than passing it on.</param>
+    public static Hazard? Of(object collection, bool isOrderUsed)
+    {
+        var name = collection.GetType().Name.Split('`')[0];
+        if (!Varies(name, collection))
+            return null;
+        return isOrderUsed
+            ? Hazard.Unseeded($"the order of this {name}", Replacement)
+            : Hazard.Unchecked($"what depends on the order of this {name}", Replacement);
+    }
+
+    private static bool Varies(string name, object collection) => name switch
+    {
+        // Its buckets depend on the number of processors, whatever the keys are.
+        "ConcurrentDictionary" => ((ICollection)collection).Count > 1,
+        "Hashtable" => collection is Hashtable { Count: > 1 } table && HasVaryingKey(table.Keys),
+        "ImmutableHashSet" => HasBuiltInComparer(collection) && HasVaryingKey((ICollection)collection),
+        "ImmutableDictionary" => HasBuiltInComparer(collection) && collection is IDictionary { Count: > 1 } dictionary
+            && HasVaryingKey(dictionary.Keys),
+        _ => false,
+    };
+
+    private static bool HasBuiltInComparer(object collection) =>
+        collection.GetType().GetProperty("KeyComparer")?.GetValue(collection) is { } comparer
+        && HashHazards.IsBuiltIn(comparer);
+
+    private static bool HasVaryingKey(ICollection keys) =>
+        keys.Count > 1 && keys.OfType<object>().Take(2).Any(key => HashHazards.Of(key.GetType()) is not null);
+}
