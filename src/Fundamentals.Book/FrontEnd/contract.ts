@@ -19,6 +19,8 @@ export interface CellData {
   /** Changes whenever the book's code for this cell does. */
   hash: string;
   symbols: CellSymbols;
+  /** It does nothing but import the course's setup.csx, so it may run before the reader asks. */
+  isSetup: boolean;
   /** Earlier cells whose variables this one changed in the published run. Absent if that wasn't recorded. */
   mutates?: string[];
 }

@@ -30,7 +30,8 @@ internal sealed record PageData(int Version, string Page, IReadOnlyList<CellData
             let code = entry.Item.Source
             where entry.Item.Kind == CellKind.Code && !string.IsNullOrWhiteSpace(code)
             let key = CodeCell.KeyOf(entry.Item, entry.Index)
-            select new CellData(key, MutationRecord.HashOf(code), Analyze(code), mutations?[key].ToList());
+            let isSetup = code.Trim() is "#!import \"setup.csx\"" or "#!import \"../setup.csx\""
+            select new CellData(key, MutationRecord.HashOf(code), Analyze(code), isSetup, mutations?[key].ToList());
         return new PageData(ContractVersion, page.File, [.. cells]);
     }
 
@@ -58,5 +59,6 @@ internal sealed record PageData(int Version, string Page, IReadOnlyList<CellData
 /// <param name="Key">The cell's ID.</param>
 /// <param name="Hash">A hash of its code.</param>
 /// <param name="Symbols">What it declares and uses.</param>
+/// <param name="IsSetup">Whether it only imports setup.csx.</param>
 /// <param name="Mutates">The cells whose variables it changed in the published run, or null if that wasn't recorded.</param>
-internal sealed record CellData(string Key, string Hash, CellAnalysis Symbols, IReadOnlyList<string>? Mutates);
+internal sealed record CellData(string Key, string Hash, CellAnalysis Symbols, bool IsSetup, IReadOnlyList<string>? Mutates);

@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace Fundamentals.Notebooks.Rewriting;
 
@@ -50,11 +51,23 @@ internal sealed class ProbeCalls(string target, Lazy<SemanticModel> model)
             Around(value, new Probe(target, "Then", "," + code));
     }
 
-    /// <summary>Runs code before the statement that contains a node, if that statement is in a block.</summary>
-    public void BeforeStatement(SyntaxNode node, string code)
+    /// <summary>Runs code with the statement, expression body or initializer that contains a node.</summary>
+    public void AtEnclosingCode(SyntaxNode node, string code)
     {
-        if (node.FirstAncestorOrSelf<StatementSyntax>(statement => statement.Parent is BlockSyntax) is { } statement)
-            _edits.Insert(statement.SpanStart, $"{code};");
+        var enclosing = node.AncestorsAndSelf().FirstOrDefault(outer => outer switch
+        {
+            StatementSyntax => outer.Parent is BlockSyntax,
+            ThrowExpressionSyntax or RefExpressionSyntax or InitializerExpressionSyntax => false,
+            ExpressionSyntax => outer.Parent is ArrowExpressionClauseSyntax or LambdaExpressionSyntax
+                or EqualsValueClauseSyntax { Parent: PropertyDeclarationSyntax or { Parent.Parent: FieldDeclarationSyntax } },
+            _ => false,
+        });
+        if (enclosing is StatementSyntax)
+            _edits.Insert(enclosing.SpanStart, $"{code};");
+        else if (enclosing is not null && IsUsedAsStatement(enclosing))
+            AfterVoid(enclosing, code);
+        else if (enclosing is not null)
+            Wrap(enclosing, $"({code} is var _?", ":throw null!)");
     }
 
     /// <summary>Gives a type to a method group or target-typed expression, so a generic probe can infer it.</summary>
@@ -80,6 +93,8 @@ internal sealed class ProbeCalls(string target, Lazy<SemanticModel> model)
             _edits.Insert(call.Node.Span.End, call.Suffix);
         return _edits;
     }
+
+    private bool IsUsedAsStatement(SyntaxNode body) => model.Value.GetOperation(body)?.Parent is IExpressionStatementOperation;
 
     private void AfterVoid(SyntaxNode call, string code)
     {

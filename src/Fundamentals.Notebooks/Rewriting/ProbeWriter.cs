@@ -56,7 +56,7 @@ internal sealed class ProbeWriter
         }
 
         foreach (var site in wanted.Except(Sites).ToList())
-            _calls.BeforeStatement(site, Used(site, "unprobed.Statement").On("0"));
+            _calls.AtEnclosingCode(site, Used(site, "unprobed.Statement").On("0"));
         return _calls.IsEmpty ? new TextEdits() : _calls.ToEdits(root);
     }
 

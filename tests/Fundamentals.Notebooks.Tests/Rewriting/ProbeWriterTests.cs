@@ -41,14 +41,19 @@ public sealed class ProbeWriterTests : IDisposable
             (await _session.RunAsync("Math.Abs(1); if (false) v = null;")).OfType<StreamOutput>().First().Text);
     }
 
-    [Fact]
-    public async Task Run_ProbeDoesNotCompile_ReportsTheStatementAsUnprobed()
+    [Theory]
+    [InlineData("void Make() { var version = new Version(1, 2); }")]
+    [InlineData("Version Make() => new Version(1, 2);")]
+    [InlineData("void Make() => new Version(1, 2).ToString();")]
+    [InlineData("Func<object> Make = () => new Version(1, 2);")]
+    [InlineData("class Holder { Version version = new(1, 2); } object Make() => new Holder();")]
+    public async Task Run_ProbeDoesNotCompile_ReportsTheStatementAsUnprobed(string declaration)
     {
         await _session.ValueAsync(Probes.Replace("Used<T>(T value, string member, string location, Type constructing)",
             "Used<T>(T value, string member, string location, Type constructing) where T : struct"));
         await _session.ValueAsync("using CellProbes = Printer;");
 
-        Assert.Equal("", await _session.StdoutAsync("void Make() { var version = new Version(1, 2); }"));
+        Assert.Equal("", await _session.StdoutAsync(declaration));
         Assert.Equal("unprobed.Statement=0;", await _session.StdoutAsync("Make();"));
     }
 

@@ -28,8 +28,7 @@ export class Runner {
     // A failure is reported when the reader runs a cell.
     this.#enqueue(async () => {
       await engine.start();
-      // The reader's own code, and anything with output, runs only on request.
-      if (!first?.data?.symbols.isGlobal || first.isEdited || first.originalOutputs || this.#stack.length > 0) return;
+      if (!first?.data?.isSetup || first.isEdited || this.#stack.length > 0) return;
       await this.#execute(this.#notebook.nodeOf(first));
     }, () => {});
   }
