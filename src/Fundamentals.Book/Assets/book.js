@@ -21,29 +21,6 @@
   // What plotly.js would show of a text with its few tags.
   const plain = (html) => new DOMParser().parseFromString(html, "text/html").body.textContent;
 
-  // What a reader leaves in the browser. Some browsers keep nothing for files.
-  const recall = (name) => {
-    try { return JSON.parse(localStorage.getItem(name)); } catch { return null; }
-  };
-  const keep = (name, value) => {
-    try { localStorage.setItem(name, JSON.stringify(value)); } catch { /* Then it lasts until the page is left. */ }
-  };
-
-  // What was done on this page, each by the keys of its cells: guesses, changed code, and how many milliseconds a cell took.
-  const work = {};
-  for (const kind of ["guesses", "edits", "times"]) {
-    const name = `${kind} ${location.pathname}`;
-    let here = recall(name) ?? {};
-    Object.defineProperty(work, kind, { get: () => here, set: (value) => keep(name, here = value) });
-    // The page may be open in another tab, too.
-    addEventListener("storage", ({ key }) => { if (key === name) here = recall(name) ?? {}; });
-  }
-
-  // The exercises that the engine's text about progress names.
-  const solvedIn = (progress) => {
-    try { return [...JSON.parse(progress).solved]; } catch { return []; }
-  };
-
   const systemDark = matchMedia("(prefers-color-scheme: dark)");
   const printing = matchMedia("print");
   const isDark = () => !printing.matches && (root.dataset.theme ? root.dataset.theme === "dark" : systemDark.matches);
@@ -169,7 +146,7 @@
     root.dataset.ready = "true";
   };
 
-  window.book = { adopt, element, isDark, keep, plain, recall, report, solvedIn, work };
+  window.book = { adopt, element, isDark, plain, report };
 
   // Deferred scripts run in order, and all before this event: charts.js is there by then.
   document.addEventListener("DOMContentLoaded", start);

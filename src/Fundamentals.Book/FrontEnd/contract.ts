@@ -51,6 +51,38 @@ export interface Declaration {
   hasSideEffects: boolean;
 }
 
+/** The JSON in the `#work-data` element of every notebook's page, live or not. */
+export interface WorkData {
+  /** The page has a chapter's solutions, which don't count as progress. */
+  isSolutions: boolean;
+  exercises: ExerciseSummary[];
+  tasks: TaskData[];
+  /** The cell that lists the solved exercises, and what its output calls the chapter. */
+  progress?: { cell: string; title: string };
+}
+
+export interface ExerciseSummary {
+  /** Its number, such as `7.1`. */
+  id: string;
+  title: string;
+  /** The ID of its heading. */
+  anchor: string;
+  /** The key of the cell that checks it. */
+  cell: string;
+}
+
+/** An open-ended task, which gets an empty cell. */
+export interface TaskData {
+  /** The key of the empty cell. */
+  key: string;
+  /** The ID of its heading. */
+  anchor: string;
+  /** The key of the Markdown cell that describes it. */
+  cell: string;
+  /** How many lines of that cell come before the empty cell. */
+  endLine: number;
+}
+
 // The page to the engine
 
 export interface StartMessage {

@@ -4,10 +4,9 @@ interface Book {
   adopt(content: Element): Promise<void>;
   /** Moves the focus to a cell's open prediction, if it has one. */
   askGuess(cell: Element): boolean;
-  recall(name: string): string | null;
-  keep(name: string, value: unknown): void;
-  solvedIn(progress: string | null): string[];
-  work: { edits: Record<string, string>; times: Record<string, number> };
+  /** Turns predictions on or off for the whole book. */
+  setAsking(isOn: boolean): void;
+  work: import("./work/page/main").PageWork;
 }
 
 interface Window {

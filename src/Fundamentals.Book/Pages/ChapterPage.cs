@@ -43,6 +43,7 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
             {new PageNavigation(plan).Render(page)}
             </main>
             </div>
+            {WorkData.Of(page.Role, run.Document, markdown.Headings).ToHtml()}
             {(plan.Engine is not null ? Notebook() + PageData.Of(page, run.Document).ToHtml() : string.Empty)}
             """;
         return new RenderedPage(PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, AbilitiesWith(outputs)), links.Sources, markdown.Problems);

@@ -17,6 +17,9 @@ internal sealed partial record ChapterSummary(string Title, string Lead, int Min
     private const double WordsPerMinute = 240;
     private const double CodeLinesPerMinute = 15;
 
+    /// <summary>Gets the numbers of its exercises, separated by spaces.</summary>
+    public string ExerciseIds { get; init; } = string.Empty;
+
     public static ChapterSummary Of(NotebookDocument document)
     {
         ArgumentNullException.ThrowIfNull(document);
@@ -30,7 +33,11 @@ internal sealed partial record ChapterSummary(string Title, string Lead, int Min
             paragraphs.FirstOrDefault(text => text.Length > 0) ?? string.Empty,
             MinutesOf(document),
             blocks.OfType<HeadingBlock>().Count(ExerciseHeading.Is),
-            paragraphs.Select(StatedIn).FirstOrDefault(times => times is not null));
+            paragraphs.Select(StatedIn).FirstOrDefault(times => times is not null))
+        {
+            ExerciseIds = string.Join(' ', blocks.OfType<HeadingBlock>()
+                .Select(heading => ExerciseTitle.Parse(MarkdownHtml.PlainText(heading.Inline))?.Id).OfType<string>()),
+        };
     }
 
     private static StatedTimes? StatedIn(string paragraph)

@@ -60,7 +60,7 @@ internal sealed class IndexPage(BookPlan plan, IReadOnlyDictionary<PlannedPage, 
         if (failed.Contains(page))
             notes.Append(" · <strong class=\"failed\">stopped at an error</strong>");
         return $"""
-            <li>
+            <li data-exercises="{summary.ExerciseIds}">
             <span class="number">{page.Number}</span>
             <h3><a href="{plan.Address(BookPlan.IndexFile, page.File)}">{Html.Escape(page.Title)}</a></h3>
             <p>{Html.Escape(Shortened(summary.Lead))}</p>

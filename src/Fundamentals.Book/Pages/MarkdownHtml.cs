@@ -23,7 +23,7 @@ internal sealed class MarkdownHtml(LinkResolver links, IReadOnlyDictionary<strin
         .UsePreciseSourceLocation()
         .Build();
 
-    private const int LowestSection = 3;
+    internal const int LowestSection = 3;
 
     private readonly HashSet<string> _slugs = new(StringComparer.Ordinal);
     private readonly List<string> _unread = [];

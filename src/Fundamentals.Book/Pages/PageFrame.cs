@@ -40,9 +40,8 @@ internal static class PageFrame
             <link rel="stylesheet" href="{root}assets/book.css">
             <script nonce="{nonce}" src="{root}assets/settings.js"{(abilities.HasFlag(PageAbilities.Live) ? " data-live" : string.Empty)}></script>
             <script nonce="{nonce}" defer src="{root}assets/book.js"></script>
-            <script nonce="{nonce}" defer src="{root}assets/guesses.js"></script>
-            <script nonce="{nonce}" defer src="{root}assets/work.js"></script>
-            <script nonce="{nonce}" defer src="{root}assets/page.js"></script>{(abilities.HasFlag(PageAbilities.Charts) ? Charts(root, nonce) : string.Empty)}
+            <script nonce="{nonce}" defer src="{root}assets/page.js"></script>
+            <script nonce="{nonce}" defer src="{root}assets/guesses.js"></script>{(abilities.HasFlag(PageAbilities.Charts) ? Charts(root, nonce) : string.Empty)}
             </head>
             <body>
             <a class="skip" href="#main">Skip to content</a>

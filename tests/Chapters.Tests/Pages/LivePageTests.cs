@@ -128,45 +128,6 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
     }
 
     [Fact]
-    public async Task Progress_AfterAReload_GoesIntoTheNotebookUntilItIsForgotten()
-    {
-        var open = await book.OpenAsync();
-        await TypeAsync(open, 2, "solve 0.1 4.2");
-        await RunAsync(open, 2);
-
-        await open.Page.ReloadAsync();
-        await open.ReadyAsync();
-
-        await open.Page.Locator(".opener").ClickAsync();
-        Assert.Equal("Saved in this browser: 1 edited cell. Solved across the book: 2 exercises.", await open.Page.Locator("#work p").TextContentAsync());
-        var download = await open.Page.RunAndWaitForDownloadAsync(() => open.Page.GetByRole(AriaRole.Button, new() { Name = "Download as a notebook" }).ClickAsync());
-        Assert.Equal("> **Solved exercises.** 0.1, 4.2", Fundamentals.Notebooks.Documents.NotebookDocument.Load(await download.PathAsync()).Cells[^1].Source);
-
-        await open.Page.GetByRole(AriaRole.Button, new() { Name = "Reset exercise progress" }).ClickAsync();
-        await Assertions.Expect(open.Page.Locator("#work")).ToBeHiddenAsync();
-        await open.ReadyAsync();
-        await open.Page.Locator(".opener").ClickAsync();
-        await Assertions.Expect(open.Page.Locator("#work p")).ToHaveTextAsync("Saved in this browser: 1 edited cell.");
-    }
-
-    [Fact]
-    public async Task Work_InTwoTabs_IsAllKept()
-    {
-        var open = await book.OpenAsync();
-        var other = await open.InAnotherTabAsync();
-        await TypeAsync(other, 3, "solve 0.2");
-        await RunAsync(other, 3);
-        await open.UntilAsync("() => localStorage.progress");
-        await other.Page.CloseAsync();
-
-        await TypeAsync(open, 2, "solve 0.1");
-        await RunAsync(open, 2);
-
-        await open.Page.Locator(".opener").ClickAsync();
-        Assert.Equal("Saved in this browser: 2 edited cells. Solved across the book: 2 exercises.", await open.Page.Locator("#work p").TextContentAsync());
-    }
-
-    [Fact]
     public async Task Keyboard_Alone_EditsRunsAndLeavesACell()
     {
         var open = await book.OpenAsync();
@@ -204,32 +165,6 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
         Assert.Equal(colours, await ColoursAsync(block));
         await open.Page.Keyboard.TypeAsync("// ");
         await Assertions.Expect(block.Locator("code")).ToContainTextAsync("// class Store");
-    }
-
-    [Fact]
-    public async Task Work_AfterAReload_IsThereAndGoesIntoTheNotebook()
-    {
-        var open = await book.OpenAsync(new() { Predicts = true });
-        await TypeAsync(open, 2, "int changed;");
-        await open.Page.Locator("#cell-5 .guess input").FillAsync("2 books");
-        await open.Page.Keyboard.PressAsync("Enter");
-
-        await open.Page.ReloadAsync();
-        await open.ReadyAsync();
-
-        await Assertions.Expect(open.Page.Locator("#cell-2 .cm-content")).ToHaveTextAsync("int changed;");
-        await Assertions.Expect(open.Page.Locator("#cell-5 .guessed")).ToHaveTextAsync("You predicted 2 books");
-        await open.Page.Locator(".opener").ClickAsync();
-        await Assertions.Expect(open.Page.Locator("#work p")).ToHaveTextAsync("Saved in this browser: 1 guess, 1 edited cell.");
-        var download = await open.Page.RunAndWaitForDownloadAsync(() => open.Page.GetByRole(AriaRole.Button, new() { Name = "Download as a notebook" }).ClickAsync());
-        Assert.Equal("00-start-here.ipynb", download.SuggestedFilename);
-        var notebook = Fundamentals.Notebooks.Documents.NotebookDocument.Load(await download.PathAsync());
-        Assert.Contains("int changed;", notebook.Cells.Select(cell => cell.Source));
-        Assert.Contains("> **My guess.** 2 books", notebook.Cells.Select(cell => cell.Source));
-
-        await open.Page.GetByRole(AriaRole.Button, new() { Name = "Reset this page" }).ClickAsync();
-        await Assertions.Expect(open.Page.Locator("#cell-2 code")).ToContainTextAsync("record Done;");
-        await Assertions.Expect(open.Page.Locator("#cell-5 .guess")).ToBeVisibleAsync();
     }
 
     [Fact]

@@ -13,7 +13,7 @@ public sealed class ChapterSummaryTests
 
         var summary = Of(NotebookText.Code(code), NotebookText.Markdown("# *Ten*: `A` & B\n\n- a list\n\nThe first\nparagraph."), NotebookText.Markdown(words + "\n\n### Exercise 1.1: x\n\n### Exercises"));
 
-        Assert.Equal(new ChapterSummary("Ten: A & B", "The first paragraph.", 4, 1), summary);
+        Assert.Equal(new ChapterSummary("Ten: A & B", "The first paragraph.", 4, 1) { ExerciseIds = "1.1" }, summary);
     }
 
     [Theory]

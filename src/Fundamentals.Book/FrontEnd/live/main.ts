@@ -23,4 +23,4 @@ const editors = new Editors(notebook);
 
 addRunControls(notebook, runner);
 markStaleOutputs(notebook);
-await restoreWork(notebook, editors);
+await restoreWork(notebook, editors, runner);

@@ -38,6 +38,7 @@ export class Notebook {
   /** The signature that each cell's visible output was computed with. */
   readonly #shown = new Map<LiveCell, string>();
   readonly #originalSignatures = new Set<string>();
+  readonly #originalSignatureOf: ReadonlyMap<LiveCell, string>;
   /** The symbols of a cell's last analyzed code, which stand in until the engine has analyzed the current code. */
   readonly #lastSymbols = new Map<LiveCell, CellSymbols>();
   #graph: CellNode[] | undefined;
@@ -55,6 +56,7 @@ export class Notebook {
       this.#shown.set(this.#cells[index]!, signature);
       this.#originalSignatures.add(signature);
     }
+    this.#originalSignatureOf = new Map(this.#shown);
   }
 
   /** In page order. */
@@ -142,6 +144,28 @@ export class Notebook {
     cell.outputs.replaceChildren(template.content);
     void window.book.adopt(cell.outputs);
     this.#remember(cell, provenance);
+  }
+
+  /** Shows the book's outputs again. */
+  restoreOriginal(cell: LiveCell): void {
+    const signature = this.#originalSignatureOf.get(cell);
+    this.replaceResult(cell, element("template", { innerHTML: cell.originalOutputs }).content);
+    if (signature) this.#shown.set(cell, signature);
+  }
+
+  /** Replaces a cell's outputs with content that doesn't come from a run, and so is never stale. */
+  replaceResult(cell: LiveCell, content: Node): void {
+    cell.outputs.replaceChildren(content);
+    void window.book.adopt(cell.outputs);
+    this.#shown.delete(cell);
+    this.#changed();
+  }
+
+  /** Takes in what an earlier visit found out about a cell's code, so that the graph is exact without the engine. */
+  learn({ signature, hash, symbols, mutates }: Provenance): void {
+    if (!this.#symbols.has(hash)) this.#symbols.set(hash, symbols);
+    if (!this.#mutations.has(signature)) this.#mutations.set(signature, mutates);
+    this.#changed();
   }
 
   /** Marks a cell's output as incomplete, because its run was interrupted. */

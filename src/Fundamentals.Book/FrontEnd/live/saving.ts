@@ -1,36 +1,56 @@
-// Saves and restores the reader's edits, running times and progress.
-import { required } from "../dom";
+// Connects the live cells to the reader's saved work.
+import type { NotebookFile } from "../work/data/download";
+import { progressFile } from "../work/data/store";
+import { AddedCells } from "../work/live/added-cells";
+import { showConflicts } from "../work/live/conflicts";
+import { syncEdits } from "../work/live/edits";
+import { Session } from "../work/live/session";
+import { addShareButtons } from "../work/live/share";
+import { SharedCode } from "../work/live/shared-code";
+import { keepVerdicts } from "../work/live/verdicts";
+import { readJson, readWorkData } from "../work/ui";
 import type { Editors } from "./editors";
 import type { Notebook } from "./notebook";
+import type { Runner } from "./runner";
 
-const { book } = window;
 const SLOW_MS = 3000;
 
-export const loadProgress = (): string | null => book.recall("progress");
+const session = new Session(window.book.work.store, window.book.work.page);
+const data = readWorkData()!;
 
+export const loadProgress = (): string => progressFile(session.store.solved);
+
+/** Saves only what is newly solved, because another tab may have reset the rest. */
 export function saveProgress(text: string, before: string | null): void {
-  const added = book.solvedIn(text).filter((id) => !book.solvedIn(before).includes(id));
-  if (added.length === 0) return;
-  const solved = [...new Set([...book.solvedIn(loadProgress()), ...added])].sort();
-  book.keep("progress", JSON.stringify({ ...JSON.parse(text) as object, solved }));
+  // Running the book's solution doesn't solve the exercise.
+  if (data.isSolutions) return;
+  const solvedIn = (file: string): string[] => (JSON.parse(file) as { solved: string[] }).solved;
+  const known = before === null ? [] : solvedIn(before);
+  session.store.markSolved(solvedIn(text).filter((id) => !known.includes(id)));
 }
 
-export async function restoreWork(notebook: Notebook, editors: Editors): Promise<void> {
-  type Source = { cells: { id?: string; metadata: { tags?: string[] } }[] };
-  const source = JSON.parse(required(document, "#notebook").textContent) as Source;
+export async function restoreWork(notebook: Notebook, editors: Editors, runner: Runner): Promise<void> {
+  const added = new AddedCells(notebook, editors, session, data.tasks);
+  let opening: Promise<unknown> = Promise.resolve();
+  addShareButtons(notebook, added);
+  syncEdits(notebook, session, added, (cell) => { opening = Promise.all([opening, editors.open(cell)]); });
+  showConflicts(notebook, session);
+  keepVerdicts(notebook, session, data.exercises);
+  session.refresh();
+  announceSlowCells(notebook);
+  await Promise.all([opening, new SharedCode(notebook, runner, session, added).open()]);
+}
+
+function announceSlowCells(notebook: Notebook): void {
+  const source = readJson<NotebookFile>("notebook")!;
+  const { cells } = session;
   for (const cell of notebook.cells) {
     const tags = source.cells.find(({ id }) => id === cell.key)?.metadata.tags ?? [];
-    const milliseconds = book.work.times[cell.key] ?? 1000 * Number(/^takes-(\d+)-s$/m.exec(tags.join("\n"))?.[1] ?? 0);
+    const statedSeconds = Number(/^takes-(\d+)-s$/m.exec(tags.join("\n"))?.[1] ?? 0);
+    const milliseconds = cells.get(cell.key)?.milliseconds ?? 1000 * statedSeconds;
     if (milliseconds) cell.showStatus(`Takes about ${Math.round(milliseconds / 1000)} s`);
-    notebook.setCode(cell, book.work.edits[cell.key] ?? cell.code);
-    if (cell.isEdited) await editors.open(cell);
   }
-  notebook.on("edit", (cell) => {
-    const edits = { ...book.work.edits, [cell.key]: cell.code };
-    if (!cell.isEdited) delete edits[cell.key];
-    book.work.edits = edits;
-  });
   notebook.on("result", (cell, { ok, milliseconds }) => {
-    if (ok && milliseconds > SLOW_MS) book.work.times = { ...book.work.times, [cell.key]: milliseconds };
+    if (ok && milliseconds > SLOW_MS) session.update(cell.key, (work) => ({ ...work, milliseconds }));
   });
 }

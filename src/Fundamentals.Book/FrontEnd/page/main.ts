@@ -1,2 +1,2 @@
 // Features of every page, including pages opened from disk.
-export {};
+import "../work/page/main";

@@ -1,0 +1,45 @@
+import type { Backend } from "../work/data/records";
+
+/** Local storage with a quota, in characters. Two stores on one instance behave like two tabs. */
+export class FakeStorage implements Backend {
+  quota = Infinity;
+  #items: Map<string, string>;
+
+  constructor(items: Record<string, string> = {}) {
+    this.#items = new Map(Object.entries(items));
+  }
+
+  get items(): Record<string, string> {
+    return Object.fromEntries(this.#items);
+  }
+
+  get length(): number {
+    return this.#items.size;
+  }
+
+  get size(): number {
+    return sizeOf(this.#items);
+  }
+
+  key(index: number): string | null {
+    return [...this.#items.keys()][index] ?? null;
+  }
+
+  getItem(key: string): string | null {
+    return this.#items.get(key) ?? null;
+  }
+
+  setItem(key: string, value: string): void {
+    const items = new Map(this.#items).set(key, value);
+    if (sizeOf(items) > this.quota) throw new DOMException("Full", "QuotaExceededError");
+    this.#items = items;
+  }
+
+  removeItem(key: string): void {
+    this.#items.delete(key);
+  }
+}
+
+function sizeOf(items: Map<string, string>): number {
+  return [...items].flat().join("").length;
+}

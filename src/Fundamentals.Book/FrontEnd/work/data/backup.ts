@@ -1,0 +1,83 @@
+// Exports all of the reader's work as one JSON file, and merges such a file back in.
+import { migrateBook } from "./migration";
+import { cellKey, cellWork, type CellWork, compact, merge } from "./model";
+import { list, NewerVersionError, object, optional, parseJson, ShapeError, text, versioned } from "./shape";
+import { type Bookmark, bookmark, pagePath, type Store } from "./store";
+
+const FORMAT = "distributed-systems-fundamentals-work";
+const VERSION = 1;
+
+/** About four times what a browser's local storage holds, which leaves room for indentation. */
+export const MAX_BACKUP_BYTES = 20_000_000;
+const MAX_CELLS = 5000;
+
+interface Entry {
+  page: string;
+  cell: string;
+  work: CellWork;
+}
+
+interface Backup {
+  solved: string[];
+  cells: Entry[];
+  bookmark?: Bookmark;
+}
+
+/** The file can't be imported. The message is for the reader. */
+export class ImportError extends Error {}
+
+const backup = versioned(VERSION, object<Backup>({
+  solved: list(text),
+  cells: list(object<Entry>({ page: pagePath, cell: cellKey, work: cellWork })),
+  bookmark: optional(bookmark),
+}));
+
+export function exportWork(store: Store): string {
+  migrateBook(store);
+  const cells = store.pages.flatMap((page) => [...store.cells(page)].map(([cell, work]) => ({ page, cell, work })));
+  const content: Backup = { solved: store.solved, cells, bookmark: store.bookmark };
+  // For recovery by hand. An import ignores it.
+  const unreadable = [...store.records.unreadable.keys()].map((key) => ({ key, text: store.records.raw(key) }));
+  return `${JSON.stringify({ format: FORMAT, version: VERSION, ...content, unreadable }, null, 1)}\n`;
+}
+
+/** Merges a file into the store, or throws an ImportError and changes nothing. Returns how much of it was new. */
+export async function importWork(store: Store, file: Blob): Promise<{ cells: number; solved: number }> {
+  const content = await read(file);
+  migrateBook(store);
+  let cells = 0;
+  for (const { page, cell, work: theirs } of content.cells) {
+    const mine = store.cell(page, cell);
+    const merged = merge(mine, theirs, "import");
+    if (JSON.stringify(cellWork(merged, "")) === JSON.stringify(compact(mine))) continue;
+    store.update(page, cell, () => merged);
+    cells++;
+  }
+  const known = new Set(store.solved);
+  const solved = [...new Set(content.solved)].filter((id) => !known.has(id));
+  store.markSolved(solved);
+  store.bookmark ??= content.bookmark;
+  return { cells, solved: solved.length };
+}
+
+async function read(file: Blob): Promise<Backup> {
+  if (file.size > MAX_BACKUP_BYTES) throw new ImportError(`It is larger than ${MAX_BACKUP_BYTES / 1e6} MB.`);
+  const content = parse(await file.text());
+  if (content.cells.length > MAX_CELLS) throw new ImportError(`It has more than ${MAX_CELLS} cells.`);
+  return content;
+}
+
+function parse(json: string): Backup {
+  try {
+    return parseJson(json, (value, path) => {
+      if ((value as { format?: unknown } | null)?.format === FORMAT) return backup(value, path);
+      throw new ImportError("It isn't an export from this book. Choose a file made with “Export all work”.");
+    });
+  } catch (error) {
+    if (error instanceof NewerVersionError) {
+      throw new ImportError("It comes from a newer edition. Update the book, then import it again.");
+    }
+    if (error instanceof ShapeError) throw new ImportError(`It is damaged: ${error.message}. Export it again.`);
+    throw error;
+  }
+}

@@ -1,0 +1,169 @@
+// The reader's saved work. Each cell has its own key, so tabs that work on different cells never write the same one.
+import { type CellSymbols, CONTRACT_VERSION, type Declaration } from "../../contract";
+import type { Provenance } from "../../live/notebook";
+import { cellWork, type CellWork, compact, merge } from "./model";
+import { type Backend, Records, type RecordType } from "./records";
+import { boolean, check, list, object, oneOf, parseJson, type Parser, text, versioned } from "./shape";
+
+const VERSION = 1;
+const PROGRESS_VERSION = 1;
+const PROGRESS = "progress";
+const RESULT = "result ";
+
+/** The outputs of an exercise's last run. They are HTML, so they never leave this browser. */
+export interface SavedResult {
+  html: string[];
+  provenance: Provenance;
+  /** What was known about the cells that it needed, without which it would look out of date. */
+  inputs: Provenance[];
+}
+
+/** Where the reader left off. */
+export interface Bookmark {
+  page: string;
+  anchor: string;
+  section: string;
+}
+
+/** A page's URL relative to the book. It can't contain a space, which separates the parts of a key. */
+export const pagePath = check<string>("a page's path within the book",
+  (value) => typeof value === "string" && /^[^\s/]\S{0,500}$/.test(value) && !value.split("/").includes(".."));
+export const bookmark = object<Bookmark>({ page: pagePath, anchor: text, section: text });
+
+const names = list(text);
+const declaration = object<Declaration>({
+  name: text, kind: oneOf("variable", "function", "type"), hasState: boolean, uses: names, hasSideEffects: boolean,
+});
+const symbols = object<CellSymbols>({
+  declares: list(declaration), uses: names, usings: names,
+  isGlobal: boolean, usesEverything: boolean, hasSideEffects: boolean,
+});
+const provenance = object<Provenance>({ signature: text, hash: text, symbols, mutates: names });
+
+const cellRecord: RecordType<CellWork> = {
+  parse: versioned(VERSION, cellWork),
+  serialize: (work) => Object.keys(compact(work)).length > 0 ? { version: VERSION, ...compact(work) } : undefined,
+  merge: (waiting, stored) => merge(waiting, stored, "tab"),
+};
+
+// As in release 4e19bcd: the text of the engine's progress file, stored as a JSON string. A reset left null.
+const progressRecord: RecordType<string[]> = {
+  parse: (value, path) => value === null
+    ? []
+    : parseJson(text(value, path), versioned(PROGRESS_VERSION, object({ solved: names }))).solved,
+  serialize: (solved) => solved.length > 0 ? progressFile(solved) : undefined,
+  merge: union,
+};
+
+const resultRecord = disposable(CONTRACT_VERSION,
+  object<SavedResult>({ html: names, provenance, inputs: list(provenance) }));
+const bookmarkRecord = disposable(VERSION, bookmark);
+
+export class Store {
+  readonly records: Records;
+  readonly #listeners: (() => void)[] = [];
+  #isNotifying = false;
+
+  /** @param root The URL path of the book's folder. Several books can share an origin. */
+  constructor(backend: Backend | undefined, readonly root: string) {
+    this.records = new Records(backend, RESULT);
+  }
+
+  /** Calls the listener once after each batch of changes. */
+  onChange(listener: () => void): void {
+    this.#listeners.push(listener);
+  }
+
+  notify(): void {
+    if (this.#isNotifying) return;
+    this.#isNotifying = true;
+    queueMicrotask(() => {
+      this.#isNotifying = false;
+      for (const listener of this.#listeners) listener();
+    });
+  }
+
+  cell(page: string, key: string): CellWork {
+    return this.records.get(this.keyOf(page, key), cellRecord) ?? {};
+  }
+
+  update(page: string, key: string, change: (work: CellWork) => CellWork): void {
+    this.#set(this.keyOf(page, key), cellRecord, change(this.cell(page, key)));
+  }
+
+  keyOf(page: string, key: string): string {
+    return `work ${this.root}${page} ${key}`;
+  }
+
+  /** The work on one page, by cell key. */
+  cells(page: string): Map<string, CellWork> {
+    const prefix = this.keyOf(page, "");
+    const keys = this.records.keys(prefix).map((key) => key.slice(prefix.length));
+    const cells = keys.map((key) => [key, this.cell(page, key)] as const);
+    return new Map(cells.filter(([, work]) => Object.keys(work).length > 0));
+  }
+
+  /** The pages that have saved work. */
+  get pages(): string[] {
+    const prefix = `work ${this.root}`;
+    return [...new Set(this.records.keys(prefix).map((key) => key.slice(prefix.length).split(" ")[0]!))];
+  }
+
+  resetPage(page: string): void {
+    for (const key of this.cells(page).keys()) this.update(page, key, () => ({}));
+    this.#removeResults(`${page} `);
+  }
+
+  /** The IDs of the solved exercises. */
+  get solved(): string[] {
+    return this.records.get(PROGRESS, progressRecord) ?? [];
+  }
+
+  markSolved(ids: readonly string[]): void {
+    if (ids.length > 0) this.#set(PROGRESS, progressRecord, union(this.solved, ids));
+  }
+
+  resetProgress(): void {
+    this.#set(PROGRESS, progressRecord, undefined);
+    this.#removeResults("");
+  }
+
+  result(page: string, key: string): SavedResult | undefined {
+    return this.records.get(`${RESULT}${this.root}${page} ${key}`, resultRecord);
+  }
+
+  saveResult(page: string, key: string, result: SavedResult): void {
+    this.#set(`${RESULT}${this.root}${page} ${key}`, resultRecord, result);
+  }
+
+  get bookmark(): Bookmark | undefined {
+    return this.records.get(`bookmark ${this.root}`, bookmarkRecord);
+  }
+
+  set bookmark(value: Bookmark | undefined) {
+    this.#set(`bookmark ${this.root}`, bookmarkRecord, value);
+  }
+
+  #removeResults(prefix: string): void {
+    for (const key of this.records.keys(RESULT + this.root + prefix)) this.records.remove(key);
+    this.notify();
+  }
+
+  #set<Value>(key: string, type: RecordType<Value>, value: Value | undefined): void {
+    this.records.set(key, type, value);
+    this.notify();
+  }
+}
+
+/** The text of the engine's progress file. */
+export function progressFile(solved: readonly string[]): string {
+  return JSON.stringify({ version: PROGRESS_VERSION, solved });
+}
+
+function union(first: readonly string[], second: readonly string[]): string[] {
+  return [...new Set([...first, ...second])].sort();
+}
+
+function disposable<Value extends object>(version: number, parser: Parser<Value>): RecordType<Value> {
+  return { parse: versioned(version, parser), serialize: (value) => ({ version, ...value }), isDisposable: true };
+}

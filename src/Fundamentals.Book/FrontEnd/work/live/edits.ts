@@ -1,0 +1,37 @@
+// Saves edits as the reader types, and shows the saved ones, including those made in other tabs.
+import type { LiveCell } from "../../live/cell";
+import type { Notebook } from "../../live/notebook";
+import { activeEdit, type Edit, withCode } from "../data/model";
+import type { AddedCells } from "./added-cells";
+import type { Session } from "./session";
+
+export function baseOf(cell: LiveCell): NonNullable<Edit["base"]> {
+  return { hash: cell.data?.hash ?? "", code: cell.original };
+}
+
+/** @param restored Called when saved code has been put into a cell. */
+export function syncEdits(
+  notebook: Notebook,
+  session: Session,
+  added: AddedCells,
+  restored: (cell: LiveCell) => void,
+): void {
+  const known = new WeakMap<LiveCell, string>();
+  notebook.on("edit", (cell) => {
+    const previous = known.get(cell) ?? cell.original;
+    if (cell.code === previous) return;
+    known.set(cell, cell.code);
+    session.update(cell.key, (work) =>
+      ({ ...withCode(work, baseOf(cell), cell.code, previous), position: added.positionToSave(cell) }));
+  });
+  session.onRefresh(() => {
+    const { cells } = session;
+    for (const cell of notebook.cells) {
+      const code = activeEdit(cells.get(cell.key) ?? {}, baseOf(cell).hash)?.code ?? cell.original;
+      if (code === cell.code) continue;
+      known.set(cell, code);
+      notebook.setCode(cell, code);
+      if (cell.isEdited) restored(cell);
+    }
+  });
+}

@@ -1,0 +1,53 @@
+// Shows progress per chapter and overall on the front page, with a link to where the reader left off.
+import { type Content, element, required } from "../../dom";
+import { pageOf } from "../data/migration";
+import type { Bookmark, Store } from "../data/store";
+import { renderIfChanged } from "../ui";
+
+interface Chapter {
+  page: string;
+  link: HTMLAnchorElement;
+  exercises: string[];
+  status: HTMLElement;
+}
+
+export function showFrontPageProgress(store: Store): void {
+  const chapters = [...document.querySelectorAll<HTMLElement>("li[data-exercises]")].map((item): Chapter => {
+    const link = required<HTMLAnchorElement>(item, "a");
+    const status = required(item, ".notes").appendChild(element("span", { className: "chapter-progress" }));
+    const exercises = item.dataset.exercises!.split(" ").filter(Boolean);
+    return { page: pageOf(store.root, link.pathname), link, exercises, status };
+  });
+  const overview = element("p", { className: "reading-progress" });
+  required(document, ".cover > p").after(overview);
+
+  const render = (): void => {
+    const { solved, bookmark } = store;
+    const everything = chapters.flatMap(({ exercises }) => exercises);
+    for (const { exercises, status } of chapters) status.replaceChildren(...meter(exercises, solved, "solved"));
+    renderIfChanged(overview, [solved, bookmark], () =>
+      [...continueLink(chapters, solved, bookmark), ...meter(everything, solved, "exercises solved")]);
+  };
+  store.onChange(render);
+  render();
+}
+
+function meter(exercises: readonly string[], solved: readonly string[], label: string): Content[] {
+  const value = exercises.filter((id) => solved.includes(id)).length;
+  if (value === 0) return [];
+  const bar = element("progress", { max: exercises.length, value, ariaHidden: "true" });
+  return [element("span", { className: "meter" }, bar, `${value} of ${exercises.length} ${label}`)];
+}
+
+function continueLink(chapters: readonly Chapter[], solved: readonly string[], bookmark?: Bookmark): Content[] {
+  const marked = chapters.find(({ page }) => page === bookmark?.page);
+  // Progress from release 4e19bcd comes without a bookmark.
+  const chapter = marked ?? chapters.findLast(({ exercises }) => exercises.some((id) => solved.includes(id)));
+  if (!chapter) return [];
+  const link = element("a", { className: "continue", href: chapter.link.href }, `Continue: ${chapter.link.textContent}`);
+  if (marked && bookmark?.anchor) {
+    link.hash = bookmark.anchor;
+    link.append(element("span", {}, bookmark.section));
+  }
+  return [link];
+}

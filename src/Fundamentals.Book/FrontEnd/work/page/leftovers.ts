@@ -1,0 +1,58 @@
+// Shows saved work that has no place in the chapter, such as an edit of a cell that the book no longer has.
+import type { WorkData } from "../../contract";
+import { type Content, element, required } from "../../dom";
+import type { CellWork } from "../data/model";
+import type { Store } from "../data/store";
+import { actions, addTopPanel, confirmedButton, editView, renderIfChanged } from "../ui";
+
+const ID = "other-saved-work";
+
+export function showLeftovers(store: Store, page: string, { tasks }: WorkData): void {
+  const keysOf = (selector: string): Set<string> =>
+    new Set([...document.querySelectorAll<HTMLElement>(selector)].map((cell) => cell.dataset.key!));
+  const cells = keysOf(".cell[data-key]");
+  // Read before the questions are answered, which removes their forms.
+  const questions = keysOf(".cell[data-key]:has(.guess)");
+  const anchors = new Set([...cells, ...tasks.map(({ key }) => key)]);
+
+  const leftoverOf = (key: string, work: CellWork): CellWork => ({
+    ...cells.has(key) || anchors.has(work.position?.after ?? "")
+      ? {}
+      : { edit: work.edit, alternatives: work.alternatives },
+    ...questions.has(key) ? {} : { guess: work.guess },
+    otherGuesses: work.otherGuesses,
+  });
+  const remove = (key: string, leftover: CellWork): void => store.update(page, key, (work) => {
+    const cleared = Object.fromEntries(Object.keys(leftover).map((field) => [field, undefined]));
+    return "edit" in leftover ? {} : { ...work, ...cleared };
+  });
+
+  const section = element("section", { className: "leftovers", id: ID, ariaLabel: "Other saved work", tabIndex: -1 });
+  required(document, "article").after(section);
+  const pointer = addTopPanel("leftovers-pointer");
+  const render = (): void => {
+    const leftovers = [...store.cells(page)].map(([key, work]) => [key, leftoverOf(key, work)] as const)
+      .filter(([, work]) => work.edit || work.alternatives || work.guess || work.otherGuesses);
+    renderIfChanged(pointer, leftovers.length > 0, () => leftovers.length === 0 ? [] : [
+      "Some of your saved work has no place in this edition of the chapter. ",
+      element("a", { href: `#${ID}` }, "See it at the end of the page"), ".",
+    ]);
+    renderIfChanged(section, leftovers, () => leftovers.length === 0 ? [] : [
+      element("h2", {}, "Other saved work"),
+      ...leftovers.map(([key, work]) => element("div", { className: "work-panel" }, ...describe(key, work), actions(
+        confirmedButton("Delete", "Delete this saved work? You can't undo this.", () => remove(key, work))))),
+    ]);
+  };
+  store.onChange(render);
+  render();
+}
+
+function describe(key: string, { edit, alternatives = [], guess, otherGuesses = [] }: CellWork): Content[] {
+  const line = (label: string, text = ""): HTMLElement => element("p", {}, element("strong", {}, label), ` ${text}`);
+  return [
+    ...[edit ?? [], alternatives].flat()
+      .flatMap((version) => [line(`Your code from a cell that is no longer here (${key})`), ...editView(version)]),
+    ...guess ? [line(`Your guess for a question that is no longer here (${key}):`, guess)] : [],
+    ...otherGuesses.map((other) => line(`Your guess from another tab or an import (${key}):`, other)),
+  ];
+}

@@ -1,0 +1,70 @@
+// Opens the reader's saved work on every page, and shares it with the other scripts as `window.book.work`.
+import { required } from "../../dom";
+import { migratePage, pageOf } from "../data/migration";
+import { merge } from "../data/model";
+import { Store } from "../data/store";
+import { readWorkData } from "../ui";
+import { followReading } from "./bookmark";
+import { showFrontPageProgress } from "./front-page";
+import { showLeftovers } from "./leftovers";
+import { addMenu } from "./menu";
+import { showChapterProgress } from "./progress";
+import { takeSharedLinks } from "./shared-links";
+import { warnAboutStorage } from "./warnings";
+
+export interface PageWork {
+  readonly store: Store;
+  /** This page's path within the book. */
+  readonly page: string;
+  /** The guesses on this page, by cell key. */
+  guesses: Record<string, string>;
+}
+
+const root = new URL(".", required<HTMLAnchorElement>(document, ".bar .home").href).pathname;
+const store = new Store(openStorage(), root);
+const page = pageOf(root, location.pathname);
+const data = readWorkData();
+
+window.book.work = { store, page, get guesses() { return readGuesses(); }, set guesses(all) { writeGuesses(all); } };
+
+migratePage(store, location.pathname);
+addEventListener("storage", () => store.notify());
+// A page in the back/forward cache receives no storage events.
+addEventListener("pageshow", ({ persisted }) => { if (persisted) store.notify(); });
+
+takeSharedLinks();
+if (data) {
+  showLeftovers(store, page, data);
+  showChapterProgress(store, page, data);
+  if (!data.isSolutions) followReading(store, page);
+}
+const isFrontPage = document.querySelector("main.index") !== null;
+if (isFrontPage) showFrontPageProgress(store);
+if (data || isFrontPage) {
+  addMenu(store, page, data);
+  warnAboutStorage(store, page);
+}
+
+function openStorage(): Storage | undefined {
+  try {
+    localStorage.getItem("progress");
+    return localStorage;
+  } catch {
+    return undefined;
+  }
+}
+
+function readGuesses(): Record<string, string> {
+  const guesses = [...store.cells(page)].flatMap(([key, { guess }]) => guess === undefined ? [] : [[key, guess]]);
+  return Object.fromEntries(guesses) as Record<string, string>;
+}
+
+function writeGuesses(guesses: Record<string, string>): void {
+  const saved = readGuesses();
+  for (const key of new Set([...Object.keys(saved), ...Object.keys(guesses)])) {
+    const guess = guesses[key];
+    if (guess === saved[key]) continue;
+    // Merged, because another tab may have answered the same question.
+    store.update(page, key, (work) => guess === undefined ? { ...work, guess } : merge({ guess }, work, "tab"));
+  }
+}

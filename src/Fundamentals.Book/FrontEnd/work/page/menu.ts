@@ -1,0 +1,99 @@
+// The "Your work" menu: download, export, import and reset.
+import type { PageData, WorkData } from "../../contract";
+import { button, element, required } from "../../dom";
+import { exportWork, importWork } from "../data/backup";
+import { type NotebookFile, notebookWithWork } from "../data/download";
+import type { Store } from "../data/store";
+import { actions, confirmedButton, count, readJson, saveFile } from "../ui";
+
+export function addMenu(store: Store, page: string, data: WorkData | undefined): void {
+  const summary = element("p", { className: "summary" });
+  const resetPage = confirmedButton("Reset this page", "Delete your edits, added cells and guesses on this page?",
+    () => { store.resetPage(page); location.reload(); });
+  const resetProgress = confirmedButton("Reset exercise progress", "Mark every exercise in the book as not solved?",
+    () => { store.resetProgress(); location.reload(); });
+  const canDownload = data && document.querySelector("script#notebook");
+  const status = element("div", { className: "import-status", role: "status" });
+
+  const menu = element("div", { id: "work", className: "menu", popover: "auto" },
+    ...data ? [predictionSwitch()] : [],
+    summary,
+    actions(
+      ...canDownload ? [button("Download as a notebook", () => downloadNotebook(store, page, data))] : [],
+      exportButton(store), ...importControls(store, status), resetPage, resetProgress),
+    status);
+  const update = (): void => {
+    const saved = describePage(store, page);
+    const { length: solved } = store.solved;
+    const isStored = store.records.isAvailable && store.records.unsaved.length === 0;
+    summary.textContent = isStored
+      ? saved ? `Saved in this browser: ${saved}.` : "Your guesses and edits are saved in this browser."
+      : `Export your work before you leave, because it can't be saved in this browser${saved && `: ${saved}`}.`;
+    if (solved > 0) summary.append(` Solved across the book: ${count(solved, "exercise")}.`);
+    resetPage.hidden = store.cells(page).size === 0;
+    resetProgress.hidden = solved === 0;
+  };
+  menu.addEventListener("beforetoggle", () => {
+    status.replaceChildren();
+    update();
+  });
+  store.onChange(update);
+  const opener = element("button", { type: "button", className: "opener", popoverTargetElement: menu }, "Your work");
+  required(document, ".bar").append(opener, menu);
+}
+
+export function exportButton(store: Store): HTMLButtonElement {
+  const name = (): string => `fundamentals-work-${new Date().toISOString().slice(0, 10)}.json`;
+  return button("Export all work", () => saveFile(name(), "application/json", exportWork(store)));
+}
+
+function describePage(store: Store, page: string): string {
+  const cells = [...store.cells(page).values()];
+  const edited = cells.filter(({ edit, alternatives, position }) => (edit ?? alternatives) && !position);
+  return [
+    count(cells.filter(({ guess }) => guess).length, "guess", "guesses"),
+    count(edited.length, "edited cell"),
+    count(cells.filter(({ position }) => position).length, "added cell"),
+  ].filter((part) => !part.startsWith("0")).join(", ");
+}
+
+function predictionSwitch(): HTMLElement {
+  const box = element("input", { type: "checkbox", checked: document.documentElement.dataset.predict === "on" });
+  box.addEventListener("change", () => {
+    window.book.setAsking(box.checked);
+    location.reload();
+  });
+  return element("label", {}, box, " Ask me to predict before I see an answer");
+}
+
+function importControls(store: Store, status: HTMLElement): HTMLElement[] {
+  const input = element("input", { type: "file", accept: ".json,application/json", hidden: true });
+  input.addEventListener("change", () => {
+    const file = input.files?.[0];
+    if (file) void importFile(store, file).then((message) => status.replaceChildren(message));
+    // Otherwise choosing the same file again does nothing.
+    input.value = "";
+  });
+  return [button("Import work", () => input.click()), input];
+}
+
+async function importFile(store: Store, file: File): Promise<string> {
+  const guessesBefore = JSON.stringify(window.book.work.guesses);
+  try {
+    const { cells, solved } = await importWork(store, file);
+    if (cells + solved === 0) return `You already have everything in ${file.name}.`;
+    const hasNewGuesses = JSON.stringify(window.book.work.guesses) !== guessesBefore;
+    return `Imported work on ${count(cells, "cell")} and ${count(solved, "solved exercise")}. Nothing was replaced.`
+      + (hasNewGuesses ? " Reload the page to see the guesses." : "");
+  } catch (error) {
+    return `Nothing was imported from ${file.name}. ${(error as Error).message}`;
+  }
+}
+
+function downloadNotebook(store: Store, page: string, { tasks }: WorkData): void {
+  const hashes = new Map(readJson<PageData>("page-data")!.cells.map(({ key, hash }) => [key, hash]));
+  const chapter = { notebook: readJson<NotebookFile>("notebook")!, hashes, tasks };
+  const notebook = notebookWithWork(chapter, store.cells(page), store.solved);
+  const name = decodeURIComponent(page.split("/").at(-1)!).replace(/\.html$/, ".ipynb");
+  saveFile(name, "application/x-ipynb+json", `${JSON.stringify(notebook, null, 1)}\n`);
+}

@@ -1,0 +1,28 @@
+// Keeps the output of a chapter's progress cell in step with the saved progress, without the engine.
+import type { ExerciseSummary, WorkData } from "../../contract";
+import { element } from "../../dom";
+import type { Store } from "../data/store";
+
+export function showChapterProgress(store: Store, page: string, { progress, exercises }: WorkData): void {
+  const outputs = progress && document.querySelector(`.cell[data-key="${CSS.escape(progress.cell)}"] > .outputs`);
+  if (!outputs) return;
+
+  // The book's own output is right while nothing is solved.
+  let shown = "";
+  const render = (): void => {
+    const solved = exercises.filter(({ id }) => store.solved.includes(id));
+    const state = solved.map(({ id }) => id).join();
+    if (state === shown || outputs.ariaBusy || store.cell(page, progress.cell).edit?.base) return;
+    shown = state;
+    const title = element("strong", {}, `${progress.title}: ${solved.length} of ${exercises.length} exercises solved`);
+    const list = element("ul", {}, ...exercises.map((exercise) => item(exercise, solved.includes(exercise))));
+    outputs.replaceChildren(element("div", { className: "out-html" }, element("div", {}, title, list)));
+  };
+  store.onChange(render);
+  render();
+}
+
+function item({ id, title, anchor }: ExerciseSummary, isSolved: boolean): HTMLElement {
+  const link = element("a", { href: `#${anchor}` }, `${id} ${title}`);
+  return element("li", {}, isSolved ? "✔ " : "○ ", link, isSolved ? " (solved)" : " (not solved yet)");
+}

@@ -1,0 +1,217 @@
+using Chapters.Tests.Compatibility;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace Chapters.Tests.Pages;
+
+/// <summary>The reader's saved work on a live page. The rules themselves are tested in FrontEnd/tests.</summary>
+[Collection(WrittenBook.Collection)]
+public sealed class SavedWorkTests(LiveBook book) : IClassFixture<LiveBook>
+{
+    private const string Exercise = "ex1-stub";
+
+    [Fact]
+    public async Task Work_SavedByRelease4e19bcd_IsOfferedNextToTheNewCell()
+    {
+        var open = await book.OpenAsync();
+        var saved = await File.ReadAllTextAsync(Release.PathOf("4e19bcd.storage.json"), TestContext.Current.CancellationToken);
+        await open.Page.EvaluateAsync("json => { Object.assign(localStorage, JSON.parse(json), { predict: 'on' }); }", saved);
+
+        await open.ReopenAsync();
+
+        await Expect(open.Cell("heal").Locator(".guessed")).ToContainTextAsync("Still <b>one</b> book, “I think”");
+        await Expect(open.Code(Exercise)).ToContainTextAsync("throw new NotSolvedException();");
+        await Expect(open.Cell(Exercise).Locator(".saved-code")).ToContainTextAsync("Chapter00.WhatGotLost.Check(Lost)");
+        await Expect(open.Outputs("progress")).ToContainTextAsync("1 of 3 exercises solved");
+
+        await open.Button("Use this version").ClickAsync();
+
+        await Expect(open.Code(Exercise)).ToContainTextAsync("Chapter00.WhatGotLost.Check(Lost)");
+        await Expect(open.Outputs(Exercise)).ToContainTextAsync("✔ Solved earlier: 0.1");
+        await Expect(open.Page.Locator(".conflicts")).ToBeHiddenAsync();
+        Assert.Empty(open.Problems);
+    }
+
+    [Fact]
+    public async Task Verdict_AfterAReload_IsKeptAndCountsOnTheFrontPage()
+    {
+        var open = await book.OpenAsync();
+        await open.EditCellAsync(Exercise, "solve 0.1");
+        await open.RunCellAsync(Exercise);
+        await Expect(open.Outputs("progress")).ToContainTextAsync("1 of 3 exercises solved");
+
+        await open.ReopenAsync();
+
+        await Expect(open.Outputs(Exercise)).ToHaveTextAsync("Cell 9: solve 0.1");
+        await Expect(open.Outputs("progress")).ToContainTextAsync("1 of 3 exercises solved");
+        Assert.Equal(0, await open.CountAsync("#cell-9.stale, html[data-live=running]"));
+
+        await open.Page.Locator("#summary").EvaluateAsync("heading => heading.scrollIntoView({ behavior: 'instant' })");
+        await open.UntilAsync("() => book.work.store.bookmark.anchor === 'summary'");
+        await open.GoAsync(new Uri(new Uri(open.Page.Url), "index.html").AbsoluteUri);
+
+        Assert.Equal(["1 of 3 solved"], await open.Page.Locator(".chapters .meter").AllTextContentsAsync());
+        await Expect(open.Page.Locator(".continue")).ToHaveJSPropertyAsync("hash", "#summary");
+    }
+
+    [Fact]
+    public async Task SharedLink_OpenedAndTried_NeitherRunsNorChangesSavedWork()
+    {
+        var open = await book.OpenAsync();
+        await open.EditCellAsync("messages", "var helper = 1;");
+        await open.EditCellAsync("store-run", "var unrelated = 1;");
+        await open.EditCellAsync(Exercise, "solve 0.1 helper");
+        await open.Button("Share Cell 9").ClickAsync();
+        var link = await open.Page.Locator(".share-link input").InputValueAsync();
+        await open.EditCellAsync(Exercise, "my own answer");
+        var before = await open.StoredWorkAsync();
+        await open.Page.GotoAsync("about:blank");
+
+        await open.GoAsync(link);
+
+        await Expect(open.Page.Locator(".shared .saved-code")).ToHaveTextAsync(["var helper = 1;", "solve 0.1 helper"]);
+        await Expect(open.Code(Exercise)).ToHaveTextAsync("my own answer");
+        await open.Button("Try it").ClickAsync();
+        await Expect(open.Code(Exercise)).ToHaveTextAsync("solve 0.1 helper");
+        await Expect(open.Outputs(Exercise)).ToContainTextAsync("Not solved yet");
+        await open.RunCellAsync(Exercise);
+        await open.EditCellAsync(Exercise, "my variation");
+        Assert.Equal(before, await open.StoredWorkAsync());
+
+        await open.Button("Back to my work").ClickAsync();
+
+        await Expect(open.Code(Exercise)).ToHaveTextAsync("my own answer");
+        await Expect(open.Outputs(Exercise)).ToContainTextAsync("Not solved yet");
+        await Expect(open.Page.Locator(".versions .saved-code")).ToHaveTextAsync(["my variation"]);
+
+        await open.Page.EvaluateAsync("location.hash = 'share=1.%'");
+        await Expect(open.Page.Locator(".shared")).ToContainTextAsync("This link is damaged or incomplete.");
+        Assert.Empty(open.Problems);
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Edits_OfChangedAndRemovedCells_AreShownAndDownloaded()
+    {
+        var open = await book.OpenAsync(new() { Width = 390, ColorScheme = ColorScheme.Dark, ReducedMotion = ReducedMotion.Reduce });
+        await open.Page.EvaluateAsync("""
+            () => {
+              const edit = (code) => ({ code, base: { hash: "old", code: "what the book had" } });
+              book.work.store.update(book.work.page, "messages", () => ({ edit: edit("int changed;") }));
+              book.work.store.update(book.work.page, "gone", () => ({ edit: edit("int removed;"), guess: "7 books" }));
+            }
+            """);
+        await open.ReopenAsync();
+
+        await open.RunCellAsync("messages");
+        await Expect(open.Outputs("messages")).ToHaveTextAsync("Cell 2: record Done;");
+        await open.EditCellAsync("messages", "int newer;");
+
+        await Expect(open.Page.Locator(".versions .saved-code")).ToHaveTextAsync(["int changed;", "what the book had"]);
+        await Expect(open.Page.Locator(".leftovers")).ToContainTextAsync("int removed;");
+        await Expect(open.Page.Locator(".leftovers")).ToContainTextAsync("7 books");
+        Assert.Empty(await Axe.ComplaintsAsync(open, "saved work"));
+        Assert.Equal(390, await open.Page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
+        var notebook = string.Concat(await open.DownloadedSourcesAsync());
+        Assert.All(["int newer;", "int changed;", "int removed;", "7 books"], text => Assert.Contains(text, notebook));
+
+        await open.ConfirmAsync("Discard it");
+        await open.ConfirmAsync("Delete");
+        await Expect(open.Page.Locator(".saved-code")).ToHaveCountAsync(0);
+        await Expect(open.Code("messages")).ToHaveTextAsync("int newer;");
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task AddedCells_AfterAReload_AreInPlaceOnThePageAndInTheDownload()
+    {
+        var open = await book.OpenAsync();
+        foreach (var code in (string[])["second", "first"])
+        {
+            await open.Button("Add cell after Cell 2").ClickAsync();
+            await Expect(open.Page.Locator("#cell-2 + .added .cm-content")).ToBeFocusedAsync();
+            await open.Page.Keyboard.InsertTextAsync(code);
+            await Expect(open.Page.Locator("#cell-2 + .added code")).ToHaveTextAsync(code);
+        }
+
+        await open.EditCellAsync("task-1-make", "built");
+        await open.ReopenAsync();
+
+        await Expect(open.Page.Locator(".added code")).ToHaveTextAsync(["first", "second", "built"]);
+        var sources = await open.DownloadedSourcesAsync();
+        Assert.Equal(["first", "second"], sources.SkipWhile(source => !source.Contains("record Done;")).Skip(1).Take(2));
+        Assert.StartsWith("## Summary", sources[sources.IndexOf("built") + 1]);
+
+        await open.ConfirmAsync("Delete Your cell 2");
+        await Expect(open.Page.Locator(".added code")).ToHaveTextAsync(["second", "built"]);
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Work_InTwoTabs_IsAllKept()
+    {
+        var open = await book.OpenAsync();
+        var other = await open.InAnotherTabAsync();
+        await other.EditCellAsync("store-run", "solve 0.2");
+        await other.RunCellAsync("store-run");
+        await Expect(open.Code("store-run")).ToHaveTextAsync("solve 0.2");
+        await Expect(open.Outputs("progress")).ToContainTextAsync("1 of 3");
+        await other.Page.CloseAsync();
+
+        await open.EditCellAsync("messages", "solve 0.1");
+        await open.RunCellAsync("messages");
+
+        await Expect(open.Page.Locator("#work .summary"))
+            .ToHaveTextAsync("Saved in this browser: 2 edited cells. Solved across the book: 2 exercises.");
+        Assert.Equal("> **Solved exercises.** 0.1, 0.2", (await open.DownloadedSourcesAsync())[^1]);
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Reset_OfThePageAndOfProgress_RemovesOnlyThat()
+    {
+        var open = await book.OpenAsync();
+        await open.EditCellAsync(Exercise, "solve 0.1");
+        await open.RunCellAsync(Exercise);
+
+        await ResetAsync(open, "Reset this page");
+        await Expect(open.Code(Exercise)).ToContainTextAsync("throw new NotSolvedException();");
+        await Expect(open.Outputs(Exercise)).ToContainTextAsync("Solved earlier");
+
+        await ResetAsync(open, "Reset exercise progress");
+        await Expect(open.Outputs(Exercise)).ToContainTextAsync("Not solved yet");
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Storage_Full_SaysSoAndTheExportRestoresTheWork()
+    {
+        var open = await book.OpenAsync();
+        await open.Page.EvaluateAsync("""
+            () => {
+              for (let size = 1 << 22, key = 0; size > 0;) {
+                try { localStorage.setItem(key++, "x".repeat(size)); } catch { size >>= 1; }
+              }
+            }
+            """);
+
+        await open.EditCellAsync("messages", "int unsaved;");
+
+        await Expect(open.Page.Locator(".storage-warning")).ToContainTextAsync("This browser's storage is full.");
+        var export = await open.DownloadAsync("Export all work");
+        open = await book.OpenAsync();
+        await Expect(open.Code("messages")).ToContainTextAsync("record Done;");
+        await open.Page.Locator(".opener").ClickAsync();
+        await open.Page.Locator("#work input[type=file]").SetInputFilesAsync(export);
+        await Expect(open.Page.Locator(".import-status")).ToContainTextAsync("Imported work on 1 cell");
+        await Expect(open.Code("messages")).ToHaveTextAsync("int unsaved;");
+    }
+
+    private static async Task ResetAsync(OpenPage open, string button)
+    {
+        await open.Page.Locator(".opener").ClickAsync();
+        await open.ConfirmAsync(button);
+        await Expect(open.Page.Locator("#work")).ToBeHiddenAsync();
+        await open.ReadyAsync();
+    }
+}

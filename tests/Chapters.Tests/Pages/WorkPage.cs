@@ -1,0 +1,66 @@
+using Fundamentals.Notebooks.Documents;
+using Microsoft.Playwright;
+
+namespace Chapters.Tests.Pages;
+
+/// <summary>What a reader does with saved work on a live page. Cells are identified by their IDs in the notebook.</summary>
+internal static class WorkPage
+{
+    public static ILocator Cell(this OpenPage open, string key) => open.Page.Locator($".cell[data-key='{key}']");
+
+    public static ILocator Code(this OpenPage open, string key) => open.Cell(key).Locator(".code > pre code");
+
+    public static ILocator Outputs(this OpenPage open, string key) => open.Cell(key).Locator(".outputs");
+
+    public static ILocator Button(this OpenPage open, string name) =>
+        open.Page.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
+
+    public static async Task EditCellAsync(this OpenPage open, string key, string code)
+    {
+        await open.Cell(key).Locator(".edit").ClickAsync();
+        await open.Cell(key).Locator(".cm-content").FillAsync(code);
+        await Assertions.Expect(open.Code(key)).ToHaveTextAsync(code);
+    }
+
+    public static async Task RunCellAsync(this OpenPage open, string key)
+    {
+        await open.Cell(key).Locator(".run").ClickAsync();
+        await Assertions.Expect(open.Cell(key).Locator(".state")).ToContainTextAsync("Took");
+    }
+
+    public static async Task ReopenAsync(this OpenPage open)
+    {
+        await open.Page.ReloadAsync();
+        await open.ReadyAsync();
+    }
+
+    /// <summary>Clicks a button and accepts its confirmation dialog.</summary>
+    public static async Task ConfirmAsync(this OpenPage open, string button)
+    {
+        var asked = new TaskCompletionSource<IDialog>();
+        void OnDialog(object? sender, IDialog dialog) => asked.TrySetResult(dialog);
+        open.Page.Dialog += OnDialog;
+        var click = open.Button(button).ClickAsync();
+        var dialog = await asked.Task.WaitAsync(TimeSpan.FromMilliseconds(OpenPage.Patience));
+        open.Page.Dialog -= OnDialog;
+        await dialog.AcceptAsync();
+        await click;
+    }
+
+    /// <summary>Chooses a download from the menu, and returns the file's path.</summary>
+    public static async Task<string> DownloadAsync(this OpenPage open, string button)
+    {
+        await open.Page.Locator(".opener").ClickAsync();
+        var download = await open.Page.RunAndWaitForDownloadAsync(
+            () => open.Page.Locator("#work").GetByText(button, new() { Exact = true }).ClickAsync());
+        await open.Page.Keyboard.PressAsync("Escape");
+        return await download.PathAsync();
+    }
+
+    public static async Task<List<string>> DownloadedSourcesAsync(this OpenPage open) =>
+        [.. NotebookDocument.Load(await open.DownloadAsync("Download as a notebook")).Cells.Select(cell => cell.Source)];
+
+    /// <summary>Gets the saved edits, guesses and progress as text.</summary>
+    public static Task<string> StoredWorkAsync(this OpenPage open) => open.Page.EvaluateAsync<string>(
+        "JSON.stringify(Object.entries(localStorage).filter(([key]) => !key.startsWith('bookmark ')).sort())");
+}
