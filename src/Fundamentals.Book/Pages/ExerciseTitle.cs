@@ -13,7 +13,8 @@ internal sealed partial record ExerciseTitle(string Id, string Text)
         if (Pattern().Match(heading) is not { Success: true } match)
             return null;
         var text = match.Groups["text"].Value;
-        return new ExerciseTitle(match.Groups["id"].Value, text is "" ? text : char.ToUpperInvariant(text[0]) + text[1..]);
+        var capitalized = text is "" ? text : char.ToUpperInvariant(text[0]) + text[1..];
+        return new ExerciseTitle(match.Groups["id"].Value, capitalized);
     }
 
     [GeneratedRegex(@"^Exercise\s(?<id>[0-9]+\.[0-9]+)[:\s]*(?<text>.*)", RegexOptions.ExplicitCapture, 1000)]

@@ -14,14 +14,16 @@ public sealed class SavedWorkTests(LiveBook book) : IClassFixture<LiveBook>
     public async Task Work_SavedByRelease4e19bcd_IsOfferedNextToTheNewCell()
     {
         var open = await book.OpenAsync();
-        var saved = await File.ReadAllTextAsync(Release.PathOf("4e19bcd.storage.json"), TestContext.Current.CancellationToken);
-        await open.Page.EvaluateAsync("json => { Object.assign(localStorage, JSON.parse(json), { predict: 'on' }); }", saved);
+        var saved = await File.ReadAllTextAsync(
+            Release.PathOf("4e19bcd.storage.json"), TestContext.Current.CancellationToken);
+        await open.Page.EvaluateAsync(
+            "json => { Object.assign(localStorage, JSON.parse(json), { predict: 'on' }); }", saved);
 
         await open.ReopenAsync();
 
         await Expect(open.Cell("heal").Locator(".guessed")).ToContainTextAsync("Still <b>one</b> book, “I think”");
         await Expect(open.Code(Exercise)).ToContainTextAsync("throw new NotSolvedException();");
-        await Expect(open.Cell(Exercise).Locator(".saved-code")).ToContainTextAsync("Chapter00.WhatGotLost.Check(Lost)");
+        await Expect(open.Cell(Exercise).Locator(".saved-code")).ToContainTextAsync("WhatGotLost.Check(Lost)");
         await Expect(open.Outputs("progress")).ToContainTextAsync("1 of 3 exercises solved");
 
         await open.Button("Use this version").ClickAsync();
@@ -93,7 +95,8 @@ public sealed class SavedWorkTests(LiveBook book) : IClassFixture<LiveBook>
     [Trait("Runs", "InFull")]
     public async Task Edits_OfChangedAndRemovedCells_AreShownAndDownloaded()
     {
-        var open = await book.OpenAsync(new() { Width = 390, ColorScheme = ColorScheme.Dark, ReducedMotion = ReducedMotion.Reduce });
+        var open = await book.OpenAsync(
+            new() { Width = 390, ColorScheme = ColorScheme.Dark, ReducedMotion = ReducedMotion.Reduce });
         await open.Page.EvaluateAsync("""
             () => {
               const edit = (code) => ({ code, base: { hash: "old", code: "what the book had" } });
@@ -139,7 +142,8 @@ public sealed class SavedWorkTests(LiveBook book) : IClassFixture<LiveBook>
 
         await Expect(open.Page.Locator(".added code")).ToHaveTextAsync(["first", "second", "built"]);
         var sources = await open.DownloadedSourcesAsync();
-        Assert.Equal(["first", "second"], sources.SkipWhile(source => !source.Contains("record Done;")).Skip(1).Take(2));
+        var anchor = sources.FindIndex(source => source.Contains("record Done;"));
+        Assert.Equal(["first", "second"], sources.GetRange(anchor + 1, 2));
         Assert.StartsWith("## Summary", sources[sources.IndexOf("built") + 1]);
 
         await open.ConfirmAsync("Delete Your cell 2");
@@ -205,6 +209,38 @@ public sealed class SavedWorkTests(LiveBook book) : IClassFixture<LiveBook>
         await open.Page.Locator("#work input[type=file]").SetInputFilesAsync(export);
         await Expect(open.Page.Locator(".import-status")).ToContainTextAsync("Imported work on 1 cell");
         await Expect(open.Code("messages")).ToHaveTextAsync("int unsaved;");
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Storage_Unavailable_SaysSoAndWorkCanStillBeExported()
+    {
+        var open = await (await book.OpenAsync()).InAnotherTabAsync();
+        await open.Page.AddInitScriptAsync(
+            "Object.defineProperty(window, 'localStorage', { get() { throw new Error('denied'); } })");
+        await open.ReopenAsync();
+
+        await Expect(open.Page.Locator(".storage-warning")).ToContainTextAsync("doesn't let the book save anything");
+        await open.EditCellAsync("messages", "int unsaved;");
+
+        var export = await open.DownloadAsync("Export all work");
+        Assert.Contains("int unsaved;", await File.ReadAllTextAsync(export, TestContext.Current.CancellationToken));
+        await open.Page.CloseAsync();
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task AddCell_AtAnOpenQuestion_WaitsForTheGuess()
+    {
+        var open = await book.OpenAsync(new() { Predicts = true });
+
+        await open.Button("Add cell after Cell 5").ClickAsync();
+        await Expect(open.Page.Locator("#cell-5 .state")).ToHaveTextAsync("Answer or skip the question first.");
+        await open.Page.Locator("#cell-5 .picks").GetByText("2 books").ClickAsync();
+        await open.Button("Add cell after Cell 5").ClickAsync();
+
+        await Expect(open.Page.Locator(".added .cm-content")).ToBeFocusedAsync();
+        await Expect(open.Page.GetByText("Ann still sees one book.")).ToBeVisibleAsync();
     }
 
     private static async Task ResetAsync(OpenPage open, string button)

@@ -8,7 +8,7 @@ namespace Chapters.Tests.Pages;
 public sealed class WorkDataOfChaptersTests
 {
     public static TheoryData<string> Chapters =>
-        [.. Book.Notebooks.Select(row => row.Data).Where(path => !path.StartsWith("solutions", StringComparison.Ordinal))];
+        [.. Book.Notebooks.Select(row => row.Data).Where(path => !path.Contains("solutions"))];
 
     [Theory]
     [MemberData(nameof(Chapters))]

@@ -3,7 +3,7 @@ using Microsoft.Playwright;
 
 namespace Chapters.Tests.Pages;
 
-/// <summary>What a reader does with saved work on a live page. Cells are identified by their IDs in the notebook.</summary>
+/// <summary>What a reader does with saved work on a live page. A key is a cell's ID in the notebook.</summary>
 internal static class WorkPage
 {
     public static ILocator Cell(this OpenPage open, string key) => open.Page.Locator($".cell[data-key='{key}']");
@@ -57,8 +57,11 @@ internal static class WorkPage
         return await download.PathAsync();
     }
 
-    public static async Task<List<string>> DownloadedSourcesAsync(this OpenPage open) =>
-        [.. NotebookDocument.Load(await open.DownloadAsync("Download as a notebook")).Cells.Select(cell => cell.Source)];
+    public static async Task<List<string>> DownloadedSourcesAsync(this OpenPage open)
+    {
+        var notebook = NotebookDocument.Load(await open.DownloadAsync("Download as a notebook"));
+        return [.. notebook.Cells.Select(cell => cell.Source)];
+    }
 
     /// <summary>Gets the saved edits, guesses and progress as text.</summary>
     public static Task<string> StoredWorkAsync(this OpenPage open) => open.Page.EvaluateAsync<string>(

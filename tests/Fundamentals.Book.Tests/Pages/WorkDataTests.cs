@@ -7,7 +7,9 @@ public sealed class WorkDataTests
 {
     private static readonly PageHeading[] Headings =
     [
-        new(3, "Exercise 7.2: commit", "exercise"), new(2, "Build it: a counter", "build"), new(2, "Summary", "summary"),
+        new(3, "Exercise 7.2: commit", "exercise"),
+        new(2, "Build it: a counter", "build"),
+        new(2, "Summary", "summary"),
     ];
 
     [Fact]
@@ -34,7 +36,8 @@ public sealed class WorkDataTests
           {"cell_type": "markdown", "id": "text", "metadata": {}, "source": "### Exercise 7.2: commit"},
           {"cell_type": "code", "id": "helper", "metadata": {}, "outputs": [], "source": "1"},
           {"cell_type": "code", "id": "check", "metadata": {"tags": ["exercise"]}, "outputs": [], "source": "2"},
-          {"cell_type": "markdown", "id": "end", "metadata": {}, "source": "A\n\n## Build it: a counter\n\nB\n\n## Summary"},
+          {"cell_type": "markdown", "id": "end", "metadata": {},
+           "source": "A\n\n## Build it: a counter\n\nB\n\n## Summary"},
           {"cell_type": "code", "id": "progress", "metadata": {}, "outputs": [], "source": "Chapter07.Progress"}
         ]}
         """, "/notebooks/07-consensus.ipynb");

@@ -29,6 +29,7 @@ test("an edit of a cell that has since changed is offered but not used", () => {
 test("typing replaces only the edit that the reader was looking at", () => {
   assert.deepEqual(withCode(edited("a"), base, "ab", "a"), edited("ab"));
   assert.deepEqual(compact(withCode(edited("a"), base, "book", "a")), {});
+  assert.deepEqual(withCode({ edit: { code: "book" } }, base, "book!", "book"), edited("book!"));
   assert.deepEqual(withCode(edited("other tab"), base, "ab", "a"),
     { ...edited("ab"), alternatives: [{ code: "other tab", base, origin: "tab" }] });
   assert.deepEqual(withCode({ edit: { code: "mine", base: oldBase } }, base, "book!", "book"),

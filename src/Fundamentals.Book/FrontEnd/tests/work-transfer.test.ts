@@ -13,7 +13,8 @@ const own = (code: string, after: string, order: number): CellWork =>
   ({ edit: { code, base: { hash: "", code: "" } }, position: { after, order } });
 
 function exported(): string {
-  const store = new Store(new FakeStorage({ "guesses /old/b.html": '{"q":"yes"}', "result /old/a.html x": "<b>" }), "/old/");
+  const storage = new FakeStorage({ "guesses /old/b.html": '{"q":"yes"}', "result /old/a.html x": "<b>" });
+  const store = new Store(storage, "/old/");
   store.update("a.html", "x", () => ({ edit: { code: "theirs\n✓", base } }));
   store.markSolved(["0.1"]);
   return exportWork(store);
@@ -93,7 +94,8 @@ test("an oversized link is refused, also when it only expands to that size", asy
 });
 
 test("the download has each piece of work in its place, and quotes code that mustn't run", () => {
-  const cell = (type: string, id: string, source: string): NotebookCell => ({ cell_type: type, id, metadata: {}, source });
+  const cell = (type: string, id: string, source: string): NotebookCell =>
+    ({ cell_type: type, id, metadata: {}, source });
   const notebook = {
     cells: [cell("code", "a", "book"), cell("code", "my-1", "new"), cell("markdown", "m", "## Build it\n\n## Summary")],
   };

@@ -73,9 +73,8 @@ export function setAside(work: CellWork, edit: Edit | undefined, origin: Alterna
  * @param previous The code that was on the page until now.
  */
 export function withCode(work: CellWork, base: NonNullable<Edit["base"]>, code: string, previous: string): CellWork {
-  const active = activeEdit(work, base.hash);
-  const wasSeen = active?.code === previous || work.edit?.code === code;
-  const kept = wasSeen ? work : setAside(work, work.edit, active ? "tab" : "edition");
+  const wasSeen = work.edit?.code === previous || work.edit?.code === code;
+  const kept = wasSeen ? work : setAside(work, work.edit, activeEdit(work, base.hash) ? "tab" : "edition");
   return { ...kept, edit: code === base.code ? undefined : { code, base } };
 }
 

@@ -4,7 +4,7 @@ import { button, element } from "../../dom";
 import type { LiveCell } from "../../live/cell";
 import type { Editors } from "../../live/editors";
 import type { Notebook } from "../../live/notebook";
-import { byPosition, type Position } from "../data/model";
+import { byPosition, type CellWork, type Position } from "../data/model";
 import type { Session } from "./session";
 
 export class AddedCells {
@@ -37,9 +37,15 @@ export class AddedCells {
     return position !== undefined && this.#anchors.has(position.after);
   }
 
-  /** Undefined for the book's cells, and for a task's cell while it is empty. */
-  positionToSave(cell: LiveCell): Position | undefined {
-    return this.#taskKeys.has(cell.key) && !cell.isEdited ? undefined : this.#positions.get(cell);
+  /** Undefined for the book's cells. */
+  positionOf(cell: LiveCell): Position | undefined {
+    return this.#positions.get(cell);
+  }
+
+  /** Adds a cell's position to its record. A task's cell is always there, so an empty one needs no record. */
+  withPosition(cell: LiveCell, work: CellWork): CellWork {
+    const isEmptyTask = this.#taskKeys.has(cell.key) && !work.edit && !work.alternatives;
+    return { ...work, position: isEmptyTask ? undefined : this.positionOf(cell) };
   }
 
   #sync(): void {

@@ -21,8 +21,7 @@ export function syncEdits(
     const previous = known.get(cell) ?? cell.original;
     if (cell.code === previous) return;
     known.set(cell, cell.code);
-    session.update(cell.key, (work) =>
-      ({ ...withCode(work, baseOf(cell), cell.code, previous), position: added.positionToSave(cell) }));
+    session.update(cell.key, (work) => added.withPosition(cell, withCode(work, baseOf(cell), cell.code, previous)));
   });
   session.onRefresh(() => {
     const { cells } = session;

@@ -26,7 +26,7 @@ async function share(notebook: Notebook, added: AddedCells, cell: LiveCell): Pro
   try {
     const cells = [...await editedDependencies(notebook, cell), cell];
     const fragment = await encodeLink(cells.map((each) =>
-      ({ key: each.key, code: each.code, base: baseOf(each).hash, position: added.positionToSave(each) })));
+      ({ key: each.key, code: each.code, base: baseOf(each).hash, position: added.positionOf(each) })));
     const value = new URL(fragment, location.href).href;
     const isCopied = await copy(value);
     const others = cells.length > 1 ? ` and ${count(cells.length - 1, "edited cell")} that it needs` : "";

@@ -4,7 +4,7 @@ import type { LiveCell } from "../../live/cell";
 import type { Notebook } from "../../live/notebook";
 import type { Runner } from "../../live/runner";
 import { decodeLink, LinkError, type SharedCell } from "../data/link";
-import { setAside } from "../data/model";
+import { type CellWork, setAside } from "../data/model";
 import { Store } from "../data/store";
 import { actions, addNotice, addTopPanel, codeBlock } from "../ui";
 import type { AddedCells } from "./added-cells";
@@ -24,6 +24,7 @@ export class SharedCode {
     private readonly added: AddedCells,
   ) {
     addEventListener("hashchange", () => void this.open());
+    addEventListener("beforeunload", (event) => { if (this.#changedInTrial().length > 0) event.preventDefault(); });
   }
 
   /** Shows the link that the page was opened with, if any. See page/shared-links.ts. */
@@ -81,14 +82,20 @@ export class SharedCode {
   /** Code that the reader changed during the trial is always kept, next to their own. */
   #end(keepsEverything: boolean): void {
     const { saved, page, cells } = this.session;
-    for (const [key, { edit, position }] of cells) {
-      const isTheirs = this.#trying?.some((shared) => shared.key === key && shared.code === edit?.code);
-      if (!edit || (isTheirs && !keepsEverything)) continue;
+    for (const [key, { edit, position }] of keepsEverything ? cells : this.#changedInTrial()) {
+      if (!edit) continue;
       saved.update(page, key, (work) => setAside({ ...work, position: work.position ?? position }, edit, "link"));
     }
     const first = this.notebook.cells.find(({ root }) => root.classList.contains("from-link"));
     this.#switchTo(undefined, undefined);
     if (first?.root.isConnected) first.runButton.focus();
+  }
+
+  #changedInTrial(): [string, CellWork][] {
+    const shared = this.#trying;
+    if (!shared) return [];
+    return [...this.session.cells].filter(([key, { edit }]) =>
+      edit && !shared.some((cell) => cell.key === key && cell.code === edit.code));
   }
 
   #switchTo(trial: Store | undefined, cells: readonly SharedCell[] | undefined): void {

@@ -50,7 +50,8 @@ function keepVerdict(notebook: Notebook, session: Session, exercise: ExerciseSum
 function inputsOf(notebook: Notebook, cell: LiveCell): Provenance[] {
   return [...notebook.nodeOf(cell).needs].flatMap((node) => {
     const mutates = notebook.mutationsOf(node);
-    return mutates ? [{ signature: node.signature, hash: node.hash, symbols: node.symbols, mutates: [...mutates] }] : [];
+    const { signature, hash, symbols } = node;
+    return mutates ? [{ signature, hash, symbols, mutates: [...mutates] }] : [];
   });
 }
 

@@ -44,7 +44,8 @@ function continueLink(chapters: readonly Chapter[], solved: readonly string[], b
   // Progress from release 4e19bcd comes without a bookmark.
   const chapter = marked ?? chapters.findLast(({ exercises }) => exercises.some((id) => solved.includes(id)));
   if (!chapter) return [];
-  const link = element("a", { className: "continue", href: chapter.link.href }, `Continue: ${chapter.link.textContent}`);
+  const { href, textContent } = chapter.link;
+  const link = element("a", { className: "continue", href }, `Continue: ${textContent}`);
   if (marked && bookmark?.anchor) {
     link.hash = bookmark.anchor;
     link.append(element("span", {}, bookmark.section));

@@ -38,7 +38,7 @@ if (data) {
   showChapterProgress(store, page, data);
   if (!data.isSolutions) followReading(store, page);
 }
-const isFrontPage = document.querySelector("main.index") !== null;
+const isFrontPage = document.querySelector("main.index > .cover") !== null;
 if (isFrontPage) showFrontPageProgress(store);
 if (data || isFrontPage) {
   addMenu(store, page, data);
