@@ -9,6 +9,8 @@
     responsive: true, displaylogo: false, modeBarButtonsToRemove: ["select2d", "lasso2d"],
     showLink: false, showSendToCloud: false, showEditInChartStudio: false,
   };
+  // Narrower than the 760 px that charts are designed for, with the page's margins.
+  const narrow = matchMedia("screen and (max-width: 46rem)");
   const dark = new Map(Object.entries(JSON.parse(document.getElementById("dark-colors").textContent)));
   const rgba = /^rgba?\((\d+), *(\d+), *(\d+)(.*)$/;
   const hex = (...parts) => "#" + parts.map((part) => Number(part).toString(16).padStart(2, "0")).join("");
@@ -42,7 +44,7 @@
   const sliderHeight = 76;
 
   // A layout without what the page shows by itself. Its own width would not fit a phone; the page decides it.
-  const withoutControls = ({ width, title, sliders, ...layout }, isNarrow) => {
+  const withoutControls = ({ width, title, sliders, ...layout }) => {
     const saved = { t: titleHeight(title), b: sliders ? sliderHeight : 0 };
     const margin = { t: 60, b: 56, ...layout.margin };
     const fitted = {
@@ -51,9 +53,8 @@
       height: (layout.height ?? 420) - saved.t - saved.b,
       margin: { ...margin, t: Math.max(margin.t - saved.t, 20), b: margin.b - saved.b },
     };
-    // A finger on a chart scrolls the page. A ring has no room for its legend beside it.
+    // A finger on a chart scrolls the page.
     if (matchMedia("(pointer: coarse)").matches) fitted.dragmode = false;
-    if (isNarrow && layout.polar) fitted.legend = { ...layout.legend, orientation: "h", x: 0, y: 0, yanchor: "top" };
     return withoutPanel(fitted);
   };
 
@@ -104,7 +105,21 @@
     };
   };
 
-  // Whether a chart has so many words in it that on a phone they would lie on each other: it keeps its width, and scrolls.
+  // On a phone, switches between a chart that fits and one at full size that scrolls.
+  const addSizeButton = (chart, paint) => {
+    const button = element("button", { type: "button", className: "chart-size" }, "Full size");
+    button.addEventListener("click", () => {
+      button.textContent = chart.classList.toggle("full-size") ? "Fit to screen" : "Full size";
+      // What scrolls must be reachable by keyboard.
+      const frame = chart.querySelector(".frame");
+      if (chart.classList.contains("full-size")) frame.tabIndex = 0;
+      else frame.removeAttribute("tabindex");
+      paint();
+    });
+    chart.append(button);
+  };
+
+  // Whether a chart has so many labels that a phone may not have room for all of them.
   const isDense = ({ data, layout: { annotations = [], yaxis } }) =>
     annotations.length > 6 || data.length > 7 || yaxis?.type === "category"
     || data.some(({ orientation, text, mode = "", y }) => (orientation === "h" && text) || mode.includes("text") || (Array.isArray(y) && typeof y[0] === "string"));
@@ -127,20 +142,31 @@
     const toStep = () => Plotly.animate(plot, [step], { mode: "immediate", frame: { duration: 0, redraw: true }, transition: { duration: 0 } })
       .then(() => Plotly.redraw(plot), (error) => { if (error) throw error; });
     const paint = async () => {
-      if (!chart.isConnected) return window.removeEventListener("themechange", paint);
+      if (!chart.isConnected) {
+        narrow.removeEventListener("change", paint);
+        return window.removeEventListener("themechange", paint);
+      }
       const { data, layout } = window.book.isDark() ? inDark(figure) : figure;
       const themed = (figure.frames ?? []).map((frame) => (window.book.isDark() ? inDark(frame) : frame));
       const bare = themed.map(({ layout: { title, height, margin, ...rest } = {}, ...frame }) => ({ ...frame, layout: rest }));
       // Drawn anew, since plotly.js writes into what it is given, and keeps frames of before.
-      const copy = structuredClone({ data, layout: withoutControls(layout, plot.clientWidth < 480), frames: bare, config: { ...figure.config, ...config } });
+      const copy = structuredClone({ data, layout: withoutControls(layout), frames: bare, config: { ...figure.config, ...config } });
+      const isFitted = narrow.matches && !chart.classList.contains("full-size");
+      if (isFitted) window.phoneCharts.fitToPhone(copy, plot.clientWidth);
       plot.style.height = `${copy.layout.height}px`;
       await Plotly.newPlot(plot, copy);
+      if (isFitted) {
+        window.phoneCharts.spreadLabels(plot);
+        plot.on("plotly_afterplot", () => window.phoneCharts.spreadLabels(plot));
+      }
       if (step !== null) await toStep();
       hasDrawn?.();
+      // The frame's content may have changed its width, and book.js updates its shadows on scroll.
+      plot.parentElement.dispatchEvent(new Event("scroll"));
       plot.on("plotly_click", ({ points }) => choose(points[0]));
     };
 
-    if (isDense(figure) && !figure.layout.polar) chart.classList.add("dense");
+    if (isDense(figure)) addSizeButton(chart, paint);
     if (titleNow()) {
       showTitle(caption, titleNow());
       chart.prepend(caption);
@@ -158,6 +184,7 @@
     }
     if (panels.length > 0) choose = addChoices(chart, panels);
     window.addEventListener("themechange", paint);
+    narrow.addEventListener("change", paint);
   };
 
   // Draws what is in a place and not drawn yet. What is folded has no width to be drawn in.

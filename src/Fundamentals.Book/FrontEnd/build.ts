@@ -14,6 +14,7 @@ const lazyEditor: Plugin = {
 const bundles: Record<string, BuildOptions> = {
   // A page opened from disk can't load modules.
   "page/main": { outfile: `${assets}/page.js`, format: "iife" },
+  "search/main": { outfile: `${assets}/search.js`, format: "iife" },
   "live/main": { outfile: `${assets}/cells.js`, plugins: [lazyEditor] },
   "editor/main": { outfile: `${assets}/editor.js` },
   "workers/engine": {

@@ -10,6 +10,9 @@ internal enum PageRole
 
     /// <summary>The solutions to a chapter's exercises, reached from the chapter.</summary>
     Solution,
+
+    /// <summary>A lab, shown with its saved outputs and never run.</summary>
+    Lab,
 }
 
 /// <summary>A notebook and the page it becomes.</summary>
@@ -35,6 +38,18 @@ internal sealed record BookPlan(string OutputFolder, string? RepositoryRoot, Imm
     /// <summary>The file name of the table of contents.</summary>
     public const string IndexFile = "index.html";
 
+    /// <summary>The folder of the API reference within the book.</summary>
+    public const string ApiFolder = "api";
+
+    /// <summary>The first page of the API reference.</summary>
+    public const string ApiFile = $"{ApiFolder}/index.html";
+
+    /// <summary>The script with the glossary's definitions, as a path within the book.</summary>
+    public const string DefinitionsFile = "assets/definitions.js";
+
+    /// <summary>Gets a value indicating whether this run or an earlier one writes the API reference.</summary>
+    public bool HasApiReference { get; init; }
+
     /// <summary>Gets the folder of the engine with which readers run the cells on the pages, or null where they only read.</summary>
     public string? Engine { get; init; }
 
@@ -48,13 +63,17 @@ internal sealed record BookPlan(string OutputFolder, string? RepositoryRoot, Imm
     /// <summary>Gets the chapters in reading order.</summary>
     public ImmutableArray<PlannedPage> Chapters => [.. Pages.Where(page => page.Role == PageRole.Chapter)];
 
+    /// <summary>Gets the labs in reading order.</summary>
+    public ImmutableArray<PlannedPage> Labs => [.. Pages.Where(page => page.Role == PageRole.Lab)];
+
     /// <summary>Finds the page of a notebook, or null.</summary>
     /// <param name="notebook">The notebook's full path.</param>
     public PlannedPage? PageOf(string notebook) => Pages.FirstOrDefault(page => page.Notebook == notebook);
 
     /// <summary>Finds the chapter that a solution belongs to, or the solution of a chapter: the page of the same file name.</summary>
     public PlannedPage? Counterpart(PlannedPage page) => Pages.FirstOrDefault(other =>
-        other.Role != page.Role && Path.GetFileName(other.Notebook) == Path.GetFileName(page.Notebook));
+        (page.Role, other.Role) is (PageRole.Chapter, PageRole.Solution) or (PageRole.Solution, PageRole.Chapter)
+        && Path.GetFileName(other.Notebook) == Path.GetFileName(page.Notebook));
 
     /// <summary>Gets the name of a file that pages may show: its path within the repository, with slashes.</summary>
     public string NameOf(string path) =>

@@ -1,3 +1,6 @@
+using Fundamentals.Book.Glossary;
+using Fundamentals.Book.Reference;
+using Fundamentals.Book.Search;
 using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Book.Pages;
@@ -12,11 +15,23 @@ internal sealed class BookWriter(BookPlan plan) : IDisposable
     /// <summary>Writes what all pages share.</summary>
     public void WriteAssets() => BookAssets.Write(plan);
 
+    /// <summary>Writes the glossary's definitions, which chapters show on hover and focus.</summary>
+    public void WriteDefinitions()
+    {
+        if (plan.Glossary is not { } glossary)
+            return;
+        var entries = GlossaryEntry.ReadAll(InputFile.ReadText(glossary.Source));
+        Write(BookPlan.DefinitionsFile, DataScript.Of("bookGlossary", new { Version = 1, Entries = entries }));
+    }
+
     /// <summary>Writes the page of a notebook that has run, and those of the source files and documents it links to.</summary>
     /// <returns>What is wrong with the notebook's texts, as <see cref="RenderedPage.Problems"/> has it.</returns>
     public async Task<IReadOnlyList<string>> WriteAsync(PlannedPage page, NotebookRun run)
     {
-        var rendered = await new ChapterPage(plan, page, run).RenderAsync(_highlighter);
+        var chapter = page.Role == PageRole.Lab
+            ? new ChapterPage(plan with { Engine = null }, page, run with { Document = LabNote.AddTo(run.Document) })
+            : new ChapterPage(plan, page, run);
+        var rendered = await chapter.RenderAsync(_highlighter);
         await WriteSourcesAsync(rendered.Sources);
         Write(page.File, rendered.Html);
         return rendered.Problems;
@@ -26,6 +41,16 @@ internal sealed class BookWriter(BookPlan plan) : IDisposable
     public Task WriteGlossaryAsync() => plan.Glossary is var (source, file)
         ? WriteSourcesAsync(new Dictionary<string, string> { [source] = file })
         : Task.CompletedTask;
+
+    /// <summary>Writes the API reference for the libraries in the repository.</summary>
+    public void WriteApiReference()
+    {
+        foreach (var (file, html) in new ApiPages(plan, CourseLibraries.Load(plan.RepositoryRoot!)).Render())
+            Write(file, html);
+    }
+
+    /// <summary>Writes the search index. Call it after the pages that it should cover have been written.</summary>
+    public void WriteSearchIndex() => Write(SearchIndex.ScriptFile, SearchIndex.Render(plan));
 
     /// <summary>Writes the table of contents.</summary>
     public void WriteIndex(IReadOnlyDictionary<PlannedPage, ChapterSummary> summaries, IReadOnlySet<PlannedPage> failed) =>

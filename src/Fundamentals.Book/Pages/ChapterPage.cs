@@ -22,7 +22,7 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
     {
         var code = await HighlightAsync(highlighter);
         var links = new LinkResolver(plan, page.File, page.Notebook);
-        var markdown = new MarkdownHtml(links, code);
+        var markdown = new MarkdownHtml(links, code) { AnchorsCells = true };
         var outputs = new OutputHtml(SafeHtml.Of, text => markdown.Render(text));
         // Nobody is to look for the cell that failed.
         var cells = new ChapterCells(foldsAnswers: run.Failure is null);

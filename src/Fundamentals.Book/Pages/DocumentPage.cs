@@ -21,7 +21,7 @@ internal static class DocumentPage
         var text = InputFile.ReadText(path);
         var links = new LinkResolver(plan, file, path);
         var markdown = new MarkdownHtml(links, await HighlightAsync(text, path, highlighter));
-        var html = markdown.Render(text);
+        var html = markdown.RenderDocument(text, isGlossary: plan.Glossary?.File == file);
         var title = markdown.Headings is [{ Text: { Length: > 0 } first }, ..] ? first : plan.NameOf(path);
         var body = $"""
             <div class="layout">

@@ -23,7 +23,7 @@ internal sealed class IndexPage(BookPlan plan, IReadOnlyDictionary<PlannedPage, 
             <h2>Chapters</h2>
             <ol class="chapters">
             {entries}</ol>
-            </main>
+            {new FrontPageLinks(plan, summaries).Render()}</main>
             """;
         return PageFrame.Wrap(plan, BookPlan.IndexFile, PageFrame.BookTitle, body);
     }
@@ -48,7 +48,8 @@ internal sealed class IndexPage(BookPlan plan, IReadOnlyDictionary<PlannedPage, 
     }
 
     // Solutions are reached from their chapters, so that nobody meets them by chance; one without a chapter is listed.
-    private bool IsListed(PlannedPage page) => page.Role == PageRole.Chapter || plan.Counterpart(page) is null;
+    private bool IsListed(PlannedPage page) =>
+        page.Role == PageRole.Chapter || (page.Role == PageRole.Solution && plan.Counterpart(page) is null);
 
     private string Entry(PlannedPage page)
     {

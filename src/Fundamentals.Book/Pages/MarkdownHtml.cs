@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using System.Text;
+using Fundamentals.Book.Glossary;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 using Markdig;
@@ -27,6 +28,10 @@ internal sealed class MarkdownHtml(LinkResolver links, IReadOnlyDictionary<strin
 
     private readonly HashSet<string> _slugs = new(StringComparer.Ordinal);
     private readonly List<string> _unread = [];
+    private int _passageCount;
+
+    /// <summary>Gets a value indicating whether each block of a cell gets an ID for search results.</summary>
+    public bool AnchorsCells { get; init; }
 
     /// <summary>Gets the headings met so far, for the list of what is on the page.</summary>
     public List<PageHeading> Headings { get; } = [];
@@ -60,16 +65,25 @@ internal sealed class MarkdownHtml(LinkResolver links, IReadOnlyDictionary<strin
     /// <param name="cell">The cell, for the pictures attached to it; null for the text of an output.</param>
     public string Render(string markdown, Cell? cell = null) => string.Concat(RenderParts(markdown, cell).Select(part => part.Html));
 
+    /// <summary>Renders a document with an ID on each block. Glossary entries get their term as the ID.</summary>
+    public string RenderDocument(string markdown, bool isGlossary) =>
+        string.Concat(RenderParts(markdown, cell: null, isGlossary ? TermId : PassageId).Select(part => part.Html));
+
     /// <summary>Renders the text of a cell, cut before each heading of a section.</summary>
     /// <param name="markdown">The text.</param>
     /// <param name="cell">The cell, for the pictures attached to it; null for the text of an output.</param>
-    public IEnumerable<MarkdownPart> RenderParts(string markdown, Cell? cell = null)
+    public IEnumerable<MarkdownPart> RenderParts(string markdown, Cell? cell = null) =>
+        RenderParts(markdown, cell, AnchorsCells && cell is not null ? PassageId : null);
+
+    private IEnumerable<MarkdownPart> RenderParts(string markdown, Cell? cell, Func<Block, string>? idOf)
     {
         var document = Parse(markdown);
         if (document is UnreadDocument)
             _unread.Add(markdown);
         foreach (var heading in document.Descendants<HeadingBlock>())
             AddAnchor(heading);
+        foreach (var block in document.Where(block => idOf is not null && block is not HeadingBlock))
+            block.GetAttributes().Id = idOf!(block);
         foreach (var link in document.Descendants<LinkInline>().ToList())
             Resolve(link, cell);
         Prompts.Mark(document);
@@ -127,6 +141,12 @@ internal sealed class MarkdownHtml(LinkResolver links, IReadOnlyDictionary<strin
     }
 
     private static bool IsCSharp(FencedCodeBlock block) => block.Info is "csharp" or "cs" or "c#" or "C#";
+
+    // The dot keeps these apart from the slugs of headings.
+    private string PassageId(Block block) => string.Create(CultureInfo.InvariantCulture, $"p.{++_passageCount}");
+
+    private string TermId(Block block) =>
+        GlossaryEntry.Read(block) is { } entry ? Slug(GlossaryEntry.AnchorPrefix + entry.Term) : PassageId(block);
 
     private void AddAnchor(HeadingBlock heading)
     {
@@ -190,10 +210,14 @@ internal sealed class MarkdownHtml(LinkResolver links, IReadOnlyDictionary<strin
         protected override void Write(HtmlRenderer renderer, CodeBlock block)
         {
             if (block is FencedCodeBlock fenced && IsCSharp(fenced) && code.TryGetValue(fenced.Lines.ToString(), out var html))
-                renderer.Write($"<div class=\"code\"><pre><code>{html}</code></pre></div>\n");
+                renderer.Write("<div class=\"code\"").Write(IdOf(block))
+                    .Write($"><pre><code>{html}</code></pre></div>\n");
             else
                 base.Write(renderer, block);
         }
+
+        private static string IdOf(Block block) =>
+            block.TryGetAttributes()?.Id is { } id ? $" id=\"{id}\"" : string.Empty;
     }
 }
 

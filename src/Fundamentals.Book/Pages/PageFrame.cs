@@ -39,15 +39,15 @@ internal static class PageFrame
             <link rel="icon" href="{Icon}">
             <link rel="stylesheet" href="{root}assets/book.css">
             <script nonce="{nonce}" src="{root}assets/settings.js"{(abilities.HasFlag(PageAbilities.Live) ? " data-live" : string.Empty)}></script>
-            <script nonce="{nonce}" defer src="{root}assets/book.js"></script>
+            {Definitions(plan, file, root, nonce)}<script nonce="{nonce}" defer src="{root}assets/book.js"></script>
             <script nonce="{nonce}" defer src="{root}assets/page.js"></script>
             <script nonce="{nonce}" defer src="{root}assets/guesses.js"></script>{(abilities.HasFlag(PageAbilities.Charts) ? Charts(root, nonce) : string.Empty)}
             </head>
             <body>
             <a class="skip" href="#main">Skip to content</a>
             <header class="bar">
-            <a class="home" href="{root}{BookPlan.IndexFile}">{BookTitle}</a>
-            {GlossaryLink(plan, file)}{new PageNavigation(plan).RenderShort(file)}</header>
+            <a class="home" href="{root}{BookPlan.IndexFile}"><img src="{Icon}" alt="" width="22" height="22"><span>{BookTitle}</span></a>
+            {GlossaryLink(plan, file)}{ApiLink(plan, file)}{new PageNavigation(plan).RenderShort(file)}</header>
             {body}
             </body>
             </html>
@@ -58,6 +58,15 @@ internal static class PageFrame
     private static string GlossaryLink(BookPlan plan, string file) => plan.Glossary is { } glossary
         ? $"<a class=\"glossary\" href=\"{plan.Address(file, glossary.File)}\">Glossary</a>\n"
         : string.Empty;
+
+    private static string ApiLink(BookPlan plan, string file) => plan.HasApiReference
+        ? $"<a class=\"reference\" href=\"{plan.Address(file, BookPlan.ApiFile)}\" aria-label=\"API reference\">API</a>\n"
+        : string.Empty;
+
+    private static string Definitions(BookPlan plan, string file, string root, string nonce) =>
+        plan.Glossary is not null && plan.Pages.Any(page => page.File == file)
+            ? $"<script nonce=\"{nonce}\" defer src=\"{root}{BookPlan.DefinitionsFile}\"></script>\n"
+            : string.Empty;
 
     private static string Charts(string root, string nonce)
     {

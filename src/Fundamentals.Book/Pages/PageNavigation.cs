@@ -11,10 +11,12 @@ internal sealed class PageNavigation(BookPlan plan)
     {
         var (before, after) = Neighbours(page);
         var links = new StringBuilder();
+        var noun = page.Role == PageRole.Lab ? "lab" : "chapter";
         if (before is not null)
-            links.Append(Link(page, before, "previous", before.Role == page.Role ? "Previous chapter" : "Back to the chapter"));
+            links.Append(Link(
+                page, before, "previous", before.Role == page.Role ? $"Previous {noun}" : "Back to the chapter"));
         if (after is not null)
-            links.Append(Link(page, after, "next", "Next chapter"));
+            links.Append(Link(page, after, "next", $"Next {noun}"));
         if (page.Role == PageRole.Chapter && plan.Counterpart(page) is { } solution)
             links.Append(Link(page, solution, "other", "Solutions"));
         return $"""
@@ -47,9 +49,9 @@ internal sealed class PageNavigation(BookPlan plan)
     {
         if (page.Role == PageRole.Solution)
             return (plan.Counterpart(page), null);
-        var chapters = plan.Chapters;
-        var at = chapters.IndexOf(page);
-        return (at > 0 ? chapters[at - 1] : null, at + 1 < chapters.Length ? chapters[at + 1] : null);
+        var pages = page.Role == PageRole.Lab ? plan.Labs : plan.Chapters;
+        var at = pages.IndexOf(page);
+        return (at > 0 ? pages[at - 1] : null, at + 1 < pages.Length ? pages[at + 1] : null);
     }
 
     private string Link(PlannedPage from, PlannedPage to, string kind, string label) =>

@@ -1,5 +1,6 @@
 using Fundamentals.Book;
 using Fundamentals.Book.Pages;
+using Fundamentals.Book.Reference;
 using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Cli.Running;
@@ -14,8 +15,11 @@ internal static class BookPlanner
     /// Plans the pages of the notebooks to run, and of those of the repository whose page an earlier run has written:
     /// running one chapter leaves the others in the table of contents.
     /// </summary>
+    /// <param name="selection">The notebooks to run.</param>
+    /// <param name="outputFolder">The book's folder.</param>
+    /// <param name="isWholeBook">Whether this run also writes the labs and the API reference.</param>
     /// <exception cref="UserException">Two notebooks would become the same page.</exception>
-    public static BookPlan Plan(NotebookSelection selection, string outputFolder)
+    public static BookPlan Plan(NotebookSelection selection, string outputFolder, bool isWholeBook)
     {
         var pages = selection.Documents.Select(document => PageOf(document, selection.Repository)).ToList();
         foreach (var path in EarlierNotebooks(selection))
@@ -24,9 +28,27 @@ internal static class BookPlanner
                 pages.Add(page);
         }
 
+        pages.AddRange(LabsOf(selection).Where(lab => IsIncluded(lab.File)));
         RequireDistinct(pages);
         var ordered = pages.OrderBy(page => page.Role).ThenBy(page => page.File, StringComparer.Ordinal);
-        return new BookPlan(outputFolder, selection.Repository?.Root, [.. ordered]);
+        var root = selection.Repository?.Root;
+        return new BookPlan(outputFolder, root, [.. ordered])
+        {
+            HasApiReference = root is not null && CourseLibraries.AreIn(root) && IsIncluded(BookPlan.ApiFile),
+        };
+
+        bool IsIncluded(string file) => isWholeBook || OwnFile.IsOurs(Path.Combine(outputFolder, file));
+    }
+
+    // A lab that the user named is run and becomes an ordinary page, like any other notebook.
+    private static IEnumerable<PlannedPage> LabsOf(NotebookSelection selection)
+    {
+        var paths = selection.Repository is { } repository ? NotebookSelection.NotebooksIn(repository.Labs) : [];
+        return paths.Except(selection.Documents.Select(document => document.Path), StringComparer.Ordinal)
+            .Select(TryLoad).OfType<NotebookDocument>()
+            .Select(lab => new PlannedPage(
+                lab.Path, $"labs/{Path.GetFileNameWithoutExtension(lab.Path)}.html",
+                PageRole.Lab, ChapterSummary.Of(lab).Title));
     }
 
     private static IEnumerable<string> EarlierNotebooks(NotebookSelection selection) => selection.Repository is { } repository

@@ -41,12 +41,14 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         var target = OutputPath.Check("--output", outputFolder ?? Path.Combine(home, BookPlanner.DefaultFolderName), folder);
         if (File.Exists(target))
             throw new UserException($"{DisplayPath.Of(target, folder)} is a file; --output needs a folder.");
-        var plan = BookPlanner.Plan(selection, target) with { Engine = EngineFolder() };
+        var isWholeBook = named.Count == 0;
+        var plan = BookPlanner.Plan(selection, target, isWholeBook) with { Engine = EngineFolder() };
         foreach (var file in selection.Documents.Select(document => plan.PageOf(document.Path)!.File).Prepend(BookPlan.IndexFile))
             OwnFile.Require("--output", plan.FullPath(file));
         var failed = new HashSet<PlannedPage>();
         using var writer = new BookWriter(plan);
         writer.WriteAssets();
+        writer.WriteDefinitions();
         string[] names = [.. selection.Documents.Select(document => DisplayPath.Of(document.Path, folder))];
         await report.DuringAsync(names, async () =>
         {
@@ -58,13 +60,37 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
             }
         });
         cancellationToken.ThrowIfCancellationRequested();
+        if (isWholeBook)
+            await WriteLabsAndApiAsync(selection.Repository!, plan, writer, cancellationToken);
         await writer.WriteGlossaryAsync();
+        writer.WriteSearchIndex();
         writer.WriteIndex(Summaries(plan, selection), failed);
         foreach (var line in _warnings.Concat(_failures))
             await error.WriteLineAsync(TerminalText.Lines(line));
         await output.WriteLineAsync($"Open: {Open(plan.OutputFolder)}");
         return _failures.Count == 0 ? ExitCodes.Success : ExitCodes.CellFailed;
     }
+
+    // Labs need real servers, so the book shows their saved outputs even when it runs the chapters.
+    private async Task WriteLabsAndApiAsync(
+        Repository repository, BookPlan plan, BookWriter writer, CancellationToken cancellationToken)
+    {
+        foreach (var unread in NotebookSelection.NotebooksIn(repository.Labs).Where(path => plan.PageOf(path) is null))
+            Warn(DisplayPath.Of(unread, folder), ["isn't a readable notebook, so it has no page. Run it for details"]);
+        foreach (var lab in plan.Labs)
+        {
+            var problems =
+                await writer.WriteAsync(lab, new NotebookRun(NotebookDocument.Load(lab.Notebook), Failure: null));
+            Warn(DisplayPath.Of(lab.Notebook, folder), problems);
+            cancellationToken.ThrowIfCancellationRequested();
+        }
+
+        if (plan.HasApiReference)
+            writer.WriteApiReference();
+    }
+
+    private void Warn(string name, IEnumerable<string> problems) =>
+        _warnings.AddRange(problems.Select(problem => $"warning: {name} {TerminalText.Line(problem)}."));
 
     private string? EngineFolder()
     {
@@ -103,8 +129,7 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         var watch = Stopwatch.StartNew();
         var options = new NotebookRunOptions { Progress = progress => report.Progress(name, progress) };
         var run = Executes ? await ExecuteAsync(document, options, cancellationToken) : new NotebookRun(document, Failure: null);
-        var problems = await writer.WriteAsync(page, run);
-        _warnings.AddRange(problems.Select(problem => $"warning: {name} {TerminalText.Line(problem)}."));
+        Warn(name, await writer.WriteAsync(page, run));
         if (run.Failure is { } failure)
             _failures.Add(failure.Describe(name));
         report.Finished(name, run.Succeeded, watch.Elapsed, DisplayPath.Of(plan.FullPath(page.File), folder));

@@ -37,7 +37,8 @@ internal sealed record NotebookSelection(Repository? Repository, ImmutableArray<
     public static ImmutableArray<string> NotebooksOf(Repository repository) =>
         [.. NotebooksIn(repository.Notebooks), .. NotebooksIn(repository.Solutions)];
 
-    private static IEnumerable<string> NotebooksIn(string folder) => Directory.Exists(folder)
+    /// <summary>Lists the notebooks directly in a folder, sorted by name.</summary>
+    public static IEnumerable<string> NotebooksIn(string folder) => Directory.Exists(folder)
         ? Directory.GetFiles(folder).Where(IsNotebook).Order(StringComparer.Ordinal)
         : [];
 

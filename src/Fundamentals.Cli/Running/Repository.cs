@@ -29,6 +29,9 @@ internal sealed record Repository(string Root)
     /// <summary>Gets the folder of the notebooks that hold solutions.</summary>
     public string Solutions => Path.Combine(Notebooks, "solutions");
 
+    /// <summary>Gets the folder of the labs.</summary>
+    public string Labs => Path.Combine(Notebooks, "labs");
+
     /// <summary>Gets the project of the kernel program.</summary>
     public string KernelProject => ProjectFile("Fundamentals.Kernel");
 

@@ -8,6 +8,8 @@ namespace Chapters.Tests.Pages;
 [Collection(WrittenBook.Collection)]
 public sealed partial class BookTests(WrittenBook book) : IDisposable
 {
+    private const string Glossary = "source/docs/glossary.md.html";
+
     private readonly TemporaryFolder _folder = new();
 
     [Fact]
@@ -20,9 +22,58 @@ public sealed partial class BookTests(WrittenBook book) : IDisposable
         Assert.EndsWith($"Open: {Path.Combine(book.Folder, "index.html")}", output.TrimEnd(), StringComparison.Ordinal);
         Assert.Empty(error);
         var pages = await book.PagesAsync();
+        var labs = Directory.GetFiles(Book.PathOf("labs"), "*.ipynb").Select(lab => $"labs/{Path.GetFileName(lab)}");
+        var expected = Book.Notebooks.Select(row => row.Data).Concat(labs)
+            .Select(name => Path.ChangeExtension(name, ".html"));
         Assert.Equal(
-            Book.Notebooks.Select(row => Path.ChangeExtension(row.Data, ".html")).Append("index.html").Order(StringComparer.Ordinal),
-            pages.Where(page => !page.StartsWith("source/", StringComparison.Ordinal)));
+            expected.Append("index.html").Order(StringComparer.Ordinal),
+            pages.Where(page => page.Split('/')[0] is not ("source" or "api")));
+    }
+
+    [Fact]
+    public async Task Labs_AreLinkedFromTheFrontPageAndAChapter()
+    {
+        var pages = await book.PagesAsync();
+        var chapters = string.Concat(pages.Where(page => char.IsAsciiDigit(page[0])).Select(Read));
+        var labs = pages.Where(page => page.StartsWith("labs/", StringComparison.Ordinal)).ToList();
+
+        Assert.NotEmpty(labs);
+        Assert.All(labs, lab => Assert.Contains($"href=\"{lab}\"", Read("index.html"), StringComparison.Ordinal));
+        Assert.All(labs, lab => Assert.Contains($"href=\"{lab}\"", chapters, StringComparison.Ordinal));
+    }
+
+    [Theory]
+    [InlineData("Fundamentals.Simulator", "Simulation.RunFor")]
+    [InlineData("Fundamentals.Simulator", "Durations.Seconds")]
+    [InlineData("Fundamentals.Charts", "SpaceTimeChart")]
+    [InlineData("Fundamentals.Integrations", "HttpCall.Method")]
+    [InlineData("Fundamentals.Exercises", "Exercise-1.Check")]
+    [InlineData("Fundamentals.Labs", "LabRecording.History")]
+    public async Task ApiReference_DocumentsEveryLibrary(string page, string anchor)
+    {
+        await book.WriteAsync();
+
+        var afterSignature = Read($"api/{page}.html").Split($" id=\"{anchor}\"")[1].Split("</pre>\n")[1];
+        Assert.StartsWith("<div class=\"summary\">", afterSignature, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task LinksOfTheApiReferenceAndGlossary_LeadToElementsThatExist()
+    {
+        var pages = await book.PagesAsync();
+        var links = pages.Where(page => page.StartsWith("api/", StringComparison.Ordinal) || page == Glossary)
+            .SelectMany(page => FragmentLink().Matches(Read(page))
+                .Select(link => new Uri(new Uri(book.Address(page)), link.Value)))
+            .DistinctBy(link => link.AbsoluteUri, StringComparer.Ordinal).ToList();
+
+        Assert.Contains(
+            links, link => link.LocalPath.EndsWith("5-one-cache-server-fewer.html", StringComparison.Ordinal));
+        Assert.All(links.GroupBy(link => link.LocalPath, StringComparer.Ordinal), target =>
+        {
+            var html = File.ReadAllText(target.Key);
+            Assert.DoesNotContain(
+                target, link => !html.Contains($" id=\"{link.Fragment[1..]}\"", StringComparison.Ordinal));
+        });
     }
 
     [Fact]
@@ -55,4 +106,9 @@ public sealed partial class BookTests(WrittenBook book) : IDisposable
 
     [GeneratedRegex("(?<=nonce-|nonce=\")[0-9a-f]{64}", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex Nonce();
+
+    [GeneratedRegex("(?<=href=\")[^\":#]*#[^\"]+", RegexOptions.None, matchTimeoutMilliseconds: 60_000)]
+    private static partial Regex FragmentLink();
+
+    private string Read(string page) => File.ReadAllText(Path.Combine(book.Folder, page));
 }

@@ -10,6 +10,12 @@ namespace Chapters.Tests.Pages;
 public sealed class EveryPageTests(WrittenBook book)
 {
     private const int PhoneWidth = 390;
+
+    private const string ChartsFit = """
+        () => [...document.querySelectorAll(".chart[data-drawn] .frame")]
+          .every(frame => frame.scrollWidth <= frame.clientWidth)
+        """;
+
     private static readonly int FewestCharts = Sweep.IsWhole ? 30 : 4;
 
     [Fact]
@@ -29,8 +35,8 @@ public sealed class EveryPageTests(WrittenBook book)
                 complaints.Add($"{page}: {drawn} of {here} charts are drawn");
             charts += here;
 
-            // The pages of source files are all made alike, and axe judges one for them.
-            var isJudged = KindOf(page) != "source" || firsts.Contains(page);
+            // The pages of source files are all made alike, as are those of namespaces, and axe judges one of each.
+            var isJudged = KindOf(page) is not ("source" or "api") || firsts.Contains(page);
             if (isJudged)
                 complaints.AddRange(await Axe.ComplaintsAsync(open, $"{page}, light"));
 
@@ -38,6 +44,7 @@ public sealed class EveryPageTests(WrittenBook book)
             if (isJudged)
                 complaints.AddRange(await Axe.ComplaintsAsync(open, $"{page}, dark"));
             await open.ResizeAsync(PhoneWidth, 844);
+            await open.UntilAsync(ChartsFit);
             if (isJudged)
                 complaints.AddRange(await Axe.ComplaintsAsync(open, $"{page}, dark, phone"));
             var width = await open.Page.EvaluateAsync<int>("document.documentElement.scrollWidth");
@@ -53,6 +60,7 @@ public sealed class EveryPageTests(WrittenBook book)
     private static string KindOf(string page) => page switch
     {
         "index.html" => "contents",
+        "api/index.html" => "api contents",
         _ when page.EndsWith(".md.html", StringComparison.Ordinal) => "document",
         _ when page.Contains('/', StringComparison.Ordinal) => page[..page.IndexOf('/', StringComparison.Ordinal)],
         _ => "chapter",

@@ -89,21 +89,72 @@ public sealed class InteractionTests(WrittenBook book)
         Assert.Empty(open.Problems);
     }
 
-    [Theory]
-    [InlineData(390, "right", "left right", "left")]
-    [InlineData(1280, "", "", "")]
-    public async Task Chart_FullOfWords_ShowsWhereThereIsMoreToSee(int width, string atStart, string between, string atEnd)
+    [Fact]
+    public async Task Charts_OnAPhone_FitWithTheirLegendBelowAndNoLabelsOverlapping()
     {
-        var open = await book.OpenAsync("00-start-here.html", new() { Width = width, Height = 844 });
-        var frame = open.Page.Locator("figure.chart.dense .frame").First;
+        var open = await book.OpenAsync("00-start-here.html", new() { Width = 390, Height = 844 });
 
-        await Assertions.Expect(frame).ToHaveAttributeAsync("data-more", atStart);
-        await frame.EvaluateAsync("frame => { frame.scrollLeft = 100; }");
-        await Assertions.Expect(frame).ToHaveAttributeAsync("data-more", between);
-        await frame.EvaluateAsync("frame => { frame.scrollLeft = frame.scrollWidth; }");
-        await Assertions.Expect(frame).ToHaveAttributeAsync("data-more", atEnd);
-        Assert.Equal(atEnd.Length > 0, await frame.EvaluateAsync<bool>("frame => getComputedStyle(frame, '::before').content !== 'none'"));
+        var verdicts = await open.Page.EvaluateAsync<string[]>("""
+            [...document.querySelectorAll(".frame > .plot")].map(plot => {
+              const boxes = selector => [...plot.querySelectorAll(selector)]
+                .filter(text => getComputedStyle(text).visibility === "visible")
+                  .map(text => text.getBoundingClientRect());
+              const labels = boxes(".annotation-text");
+              const overlap = (a, b) =>
+                a !== b && a.left < b.right - 1 && b.left < a.right - 1 && Math.abs(a.top - b.top) < 8;
+              if (labels.length < 5) return "too few labels";
+              if (boxes("text").some(box => box.right > 390)) return "too wide";
+              if (labels.some(a => labels.some(b => overlap(a, b)))) return "overlapping labels";
+              return boxes(".legendtext")[0].top > boxes(".xtitle")[0].bottom ? "fits" : "legend not below";
+            })
+            """);
+
+        Assert.Equal(["fits", "fits", "fits"], verdicts);
         Assert.Empty(open.Problems);
+    }
+
+    [Fact]
+    public async Task Chart_AtFullSizeOnAPhone_ScrollsAndShowsWhereThereIsMoreToSee()
+    {
+        var open = await book.OpenAsync("00-start-here.html", new() { Width = 390, Height = 844 });
+        var chart = open.Page.Locator("figure.chart").First;
+        var frame = chart.Locator(".frame");
+        await Assertions.Expect(frame).ToHaveAttributeAsync("data-more", "");
+
+        await chart.GetByRole(AriaRole.Button, new() { Name = "Full size" }).PressAsync("Enter");
+
+        await Assertions.Expect(frame).ToHaveAttributeAsync("data-more", "right");
+        await frame.EvaluateAsync("frame => { frame.scrollLeft = 100; }");
+        await Assertions.Expect(frame).ToHaveAttributeAsync("data-more", "left right");
+        await chart.GetByRole(AriaRole.Button, new() { Name = "Fit to screen" }).PressAsync("Enter");
+        await Assertions.Expect(frame).ToHaveAttributeAsync("data-more", "");
+        Assert.Empty(open.Problems);
+    }
+
+    [Fact]
+    public async Task WideTable_OnAPhone_ShowsAnArrowUntilItIsScrolledToItsEnd()
+    {
+        const string HasArrow = "table => getComputedStyle(table, '::before').content !== 'none'";
+        var open = await book.OpenAsync("source/docs/protocols.md.html", new() { Width = 390, Height = 844 });
+        var table = open.Page.Locator(".scroll[tabindex]").First;
+        Assert.True(await table.EvaluateAsync<bool>(HasArrow));
+
+        await table.EvaluateAsync("table => { table.scrollLeft = table.scrollWidth; }");
+
+        await Assertions.Expect(table).ToHaveAttributeAsync("data-more", "left");
+        Assert.False(await table.EvaluateAsync<bool>(HasArrow));
+        Assert.Null(await open.Page.Locator("html").GetAttributeAsync("data-errors"));
+    }
+
+    [Fact]
+    public async Task Header_OnAPhone_IsOneRow()
+    {
+        var open = await book.OpenAsync("labs/4-a-standby-that-lags.html", new() { Width = 390, Height = 844 });
+
+        var home = await open.Page.Locator(".bar .home").BoundingBoxAsync();
+        var theme = await open.Page.Locator(".bar .theme").BoundingBoxAsync();
+
+        Assert.True(theme!.Y < home!.Y + home.Height, "The theme button has wrapped to a second row.");
     }
 
     [Fact]

@@ -19,7 +19,7 @@ public sealed class SharedNotebookTests : IDisposable
         var result = await CliInProcess.RunAsync(_folder.Path, command.Split(' '));
 
         Assert.Equal((ExitCodes.Success, ""), (result.ExitCode, result.Error));
-        Assert.Contains("<p>Hello</p>", _folder.Read("book/A.html"));
+        Assert.Contains(">Hello</p>", _folder.Read("book/A.html"));
     }
 
     [Theory]

@@ -1,0 +1,34 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Figure } from "../page/charts/figure";
+import { placeLabels } from "../page/charts/labels";
+import { fitToPhone } from "../page/charts/phone-layout";
+import { wrap } from "../page/charts/text";
+
+const bounds = { left: 0, top: 0, width: 100, height: 100 };
+
+test("wrapping breaks between words and doesn't count tags", () => {
+  assert.equal(wrap("<b>one two</b> three<br>four", 7), "<b>one two</b><br>three<br>four");
+});
+
+test("a label moves inside the chart and off earlier labels, and is hidden if no place is left", () => {
+  const label = { left: 80, top: 0, width: 30, height: 14 };
+  assert.deepEqual(
+    placeLabels([label, label, label, label], bounds),
+    [{ x: -10, y: 0 }, { x: -10, y: 13 }, { x: -10, y: 26 }, null],
+  );
+});
+
+test("numbered ticks are thinned and row names are wrapped, in a slider's steps too", () => {
+  const tickvals = Array.from({ length: 30 }, (_, minute) => minute);
+  const figure: Figure = {
+    data: [{ y: ["least requests + ejection"] }],
+    layout: { yaxis: {} },
+    frames: [{ layout: { xaxis: { tickvals, ticktext: tickvals.map(String) } } }],
+  };
+
+  fitToPhone(figure, 390);
+
+  assert.deepEqual(figure.frames[0]?.layout?.xaxis?.tickvals, [0, 3, 6, 9, 12, 15, 18, 21, 24, 27]);
+  assert.deepEqual(figure.layout.yaxis?.labelalias, { "least requests + ejection": "least requests<br>+ ejection" });
+});

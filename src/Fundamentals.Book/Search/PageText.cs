@@ -1,0 +1,134 @@
+using System.Text;
+using AngleSharp.Dom;
+using AngleSharp.Html.Parser;
+using Fundamentals.Book.Glossary;
+using Fundamentals.Book.Pages;
+
+namespace Fundamentals.Book.Search;
+
+/// <summary>Splits a written page into search entries. Folded text is included like any other.</summary>
+internal sealed class PageText
+{
+    // Enough to find an output by its message or column names, without indexing long traces.
+    private const int MaxOutputLength = 600;
+
+    private static readonly HashSet<string> Separated =
+        new(["br", "p", "li", "td", "th", "div", "pre", "dt", "dd", "summary"], StringComparer.Ordinal);
+
+    private readonly List<SearchEntry> _entries = [];
+    private readonly string _page;
+    private readonly string _title;
+
+    private PageText(string page, string title) => (_page, _title) = (page, title);
+
+    /// <summary>Reads the entries of a page.</summary>
+    /// <param name="page">The page's URL, relative to the book's folder.</param>
+    /// <param name="html">The page.</param>
+    public static IReadOnlyList<SearchEntry> Read(string page, string html)
+    {
+        using var document = new HtmlParser().ParseDocument(html);
+        var title = (document.Title ?? page).Replace($" · {PageFrame.BookTitle}", string.Empty);
+        var reader = new PageText(page, title);
+        if (document.QuerySelector("main > article") is not { } article)
+            return [];
+        if (article.ClassList.Contains("api"))
+            reader.ReadApi(article);
+        else
+            reader.ReadChildren(article);
+        return [.. reader._entries.Where(entry => entry.Kind != "section" || entry.Passages.Count > 0)];
+    }
+
+    private static string TextOf(params IEnumerable<INode> nodes)
+    {
+        var text = new StringBuilder();
+        foreach (var node in nodes)
+            Append(node, text);
+        return string.Join(' ', text.ToString().Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries));
+    }
+
+    private static void Append(INode root, StringBuilder text)
+    {
+        // Not recursive, because a notebook's HTML can be nested to any depth.
+        var pending = new Stack<INode>([root]);
+        while (pending.TryPop(out var node))
+        {
+            if (node is IText)
+                text.Append(node.TextContent);
+            if (node is not IElement element || element.LocalName == "script" || element.ClassName == "anchor")
+                continue;
+            if (Separated.Contains(element.LocalName))
+                text.Append(' ');
+            for (var i = element.ChildNodes.Length - 1; i >= 0; i--)
+                pending.Push(element.ChildNodes[i]);
+        }
+    }
+
+    private void ReadApi(IElement article)
+    {
+        foreach (var item in article.QuerySelectorAll("[data-name]"))
+        {
+            var anchor = item.GetAttribute("id") ?? item.FirstElementChild!.Id!;
+            var entry = Start("api", item.GetAttribute("data-name")!, anchor);
+            if (item.Children.FirstOrDefault(child => child.ClassName == "summary") is { } summary)
+                entry.Passages.Add(new Passage(anchor, TextOf(summary)));
+        }
+    }
+
+    private void ReadChildren(IElement parent)
+    {
+        foreach (var child in parent.Children)
+        {
+            if (child.ClassList.Contains("prose"))
+                ReadProse(child);
+            else if (child.ClassList.Contains("cell"))
+                ReadCell(child);
+            else
+                ReadChildren(child);
+        }
+    }
+
+    private void ReadProse(IElement prose)
+    {
+        foreach (var block in prose.Children)
+        {
+            var anchor = block.GetAttribute("id") ?? block.QuerySelector("[id]")?.Id;
+            if (block.LocalName is "h1" or "h2" or "h3" or "h4")
+                Start("section", TextOf(block), anchor ?? string.Empty);
+            else if (block is { LocalName: "p", FirstElementChild: { } term } && IsTerm(anchor))
+                Start("term", TextOf(term), anchor!).Passages.Add(new Passage(anchor!, TextOf(block)));
+            else
+                Add(anchor, TextOf(block), isCode: block.ClassName == "code" || block.LocalName == "pre");
+        }
+
+        static bool IsTerm(string? id) => id?.StartsWith(GlossaryEntry.AnchorPrefix, StringComparison.Ordinal) == true;
+    }
+
+    // The page's script resolves these two anchors, and opens the code or output if it's hidden.
+    private void ReadCell(IElement cell)
+    {
+        var id = cell.GetAttribute("id");
+        Add(id is null ? null : $"{id}.code", TextOf(cell.QuerySelectorAll(".code").Take(1)), isCode: true);
+        // An exercise's saved verdict only says that it hasn't been solved.
+        var output = TextOf(cell.Children.Where(child =>
+            child.ClassList.Contains("outputs") && child.QuerySelector("[role=status]") is null));
+        Add(id is null ? null : $"{id}.output", Shortened(output), isCode: true);
+
+        static string Shortened(string text) =>
+            text.Length <= MaxOutputLength ? text : text[..Math.Max(0, text.LastIndexOf(' ', MaxOutputLength))];
+    }
+
+    private SearchEntry Start(string kind, string title, string anchor)
+    {
+        _entries.Add(new SearchEntry(kind, _page, _title, title, anchor));
+        return _entries[^1];
+    }
+
+    // A block without an ID is reached through the one before it.
+    private void Add(string? anchor, string text, bool isCode)
+    {
+        if (text.Length == 0)
+            return;
+        var entry = _entries.Count > 0 ? _entries[^1] : Start("section", _title, string.Empty);
+        entry.Passages.Add(new Passage(anchor ?? entry.Passages.LastOrDefault()?.Anchor ?? entry.Anchor, text, isCode));
+    }
+}

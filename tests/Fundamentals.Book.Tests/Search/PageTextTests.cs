@@ -1,0 +1,30 @@
+using Fundamentals.Book.Search;
+
+namespace Fundamentals.Book.Tests.Search;
+
+public sealed class PageTextTests
+{
+    [Fact]
+    public void Read_Chapter_IncludesFoldedTextWithItsOwnAnchor()
+    {
+        var entries = PageText.Read("a.html", """
+            <title>A · Distributed Systems Fundamentals</title><nav>Contents</nav><main><article>
+            <div class="prose"><h2 id="one">One <a class="anchor">#</a></h2><p id="p.1">R &lt; <b>N</b>s</p><p>More</p></div>
+            <div class="cell" id="cell-1"><details><div class="code">Run();</div></details><form>Guess</form>
+            <div class="outputs folded"><script>{}</script><table><tr><td>a</td><td>b</td></tr></table></div></div>
+            <div class="folded"><div class="prose"><p id="p.2">Answer</p></div></div>
+            <div class="prose"><h2 id="q">Q</h2><p id="term-quorum"><strong>quorum</strong>: Enough.</p></div>
+            </article></main>
+            """);
+
+        Assert.Equal(
+            [("section", "A", "One", "one"), ("term", "A", "quorum", "term-quorum")],
+            entries.Select(entry => (entry.Kind, entry.PageTitle, entry.Title, entry.Anchor)));
+        Assert.Equal(
+            [
+                new("p.1", "R < Ns"), new("p.1", "More"), new("cell-1.code", "Run();", IsCode: true),
+                new("cell-1.output", "a b", IsCode: true), new Passage("p.2", "Answer"),
+            ],
+            entries[0].Passages);
+    }
+}
