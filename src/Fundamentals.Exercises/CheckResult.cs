@@ -35,6 +35,9 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
     /// <summary>Gets what else there is to say, such as that progress could not be saved, or null.</summary>
     public string? Note { get; init; }
 
+    /// <summary>Gets the code that shows the first hint, or null if the exercise is solved.</summary>
+    internal string? HintCall { get; init; }
+
     /// <summary>Writes everything the check found as plain text.</summary>
     public override string ToString() => string.Join('\n', Lines());
 
@@ -52,5 +55,7 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
             yield return $"  printed:  {Printed.ReplaceLineEndings("\n            ")}";
         if (Note is not null)
             yield return $"Note: {Note}";
+        if (HintCall is not null)
+            yield return StatusText.OfferHints(HintCall);
     }
 }

@@ -23,6 +23,7 @@ public abstract class Exercise
     /// <summary>Gives a hint.</summary>
     /// <param name="level">1 for a nudge, 2 for the idea, 3 for nearly the solution.</param>
     /// <exception cref="ArgumentOutOfRangeException">There is no hint of that level.</exception>
+    [DisplayWhenDiscarded]
     public Hint Hint(int level)
     {
         if (level is < 1 or > Exercises.Hint.Levels)

@@ -31,7 +31,7 @@ internal static class ExerciseHtml
             html.Append("</table>");
         }
 
-        return html.Append(Note(result.Note)).Append("</div>").ToString();
+        return html.Append(Note(result.Note)).Append(OfferHints(result.HintCall)).Append("</div>").ToString();
     }
 
     public static string Of(Hint hint) =>
@@ -46,6 +46,10 @@ internal static class ExerciseHtml
     }
 
     private static string Note(string? note) => note is null ? string.Empty : $"<p><em>Note: {Encode(note)}</em></p>";
+
+    private static string OfferHints(string? call) => call is null
+        ? string.Empty
+        : $"""<div style="margin:4px 0">{StatusText.OfferHints($"<code>{Encode(call)}</code>")}</div>""";
 
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
 

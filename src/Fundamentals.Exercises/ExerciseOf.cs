@@ -26,12 +26,15 @@ public abstract class Exercise<TAnswer> : Exercise
     /// a stack overflow, ends the process here too, unless the recursion reads its input on its way down. What the function
     /// prints is not shown, except for the case that the result shows.
     /// </remarks>
+    [DisplayWhenDiscarded]
     public CheckResult Check(TAnswer answer, CheckOptions? options = null)
     {
         ArgumentNullException.ThrowIfNull(answer);
         options ??= new CheckOptions();
         var result = Examine(answer, options.Thread);
-        return result.Status == CheckStatus.Solved ? result with { Note = options.Progress.MarkSolved(Id) } : result;
+        return result.Status == CheckStatus.Solved
+            ? result with { Note = options.Progress.MarkSolved(Id) }
+            : result with { HintCall = ExerciseNames.Of(this) is { } name ? $"{name}.Hint(1)" : null };
     }
 
     /// <summary>Finds out how an answer stands.</summary>

@@ -16,4 +16,6 @@ internal static class StatusText
         CheckStatus.Wrong => "Not right yet",
         _ => "Not solved yet",
     };
+
+    public static string OfferHints(string call) => $"Stuck? Run {call} for the first of three hints.";
 }

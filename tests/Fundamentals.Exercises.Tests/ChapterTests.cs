@@ -31,6 +31,13 @@ public sealed class ChapterTests
         Assert.All(exercises, exercise => Assert.Equal(3, Enumerable.Range(1, 3).Select(level => exercise.Hint(level).Text).Distinct().Count()));
     }
 
+    [Fact]
+    public void Names_OfEveryExercise_LeadBackToIt() => Assert.All(Chapters.SelectMany(row => row.Data.Item3), exercise =>
+    {
+        var name = ExerciseNames.Of(exercise)!.Split('.');
+        Assert.Same(exercise, ExerciseNames.Find(name[0], name[1]));
+    });
+
     [Theory]
     [InlineData(0)]
     [InlineData(4)]

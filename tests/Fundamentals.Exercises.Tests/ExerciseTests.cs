@@ -199,7 +199,7 @@ public sealed class ExerciseTests : IDisposable
 
         Assert.Equal("position = 120, points 100→a, 200→b, 300→c", result.Tried);
         Assert.Equal("looking for 120\namong 3", result.Printed);
-        Assert.EndsWith("\n  printed:  looking for 120\n            among 3", result.ToString());
+        Assert.Contains("\n  printed:  looking for 120\n            among 3\nStuck? ", result.ToString());
     }
 
     [Fact]

@@ -42,6 +42,9 @@ internal sealed partial record CellPart(string Path, string Code, string? Direct
     /// <summary>Gets the assemblies of packages to compile against, apart from what is referred to already.</summary>
     public IReadOnlyList<MetadataReference> References { get; init; } = [];
 
+    /// <summary>Gets whether <see cref="Rewriting.DiscardedResults"/> applies. Imported files display nothing.</summary>
+    public bool DisplaysDiscarded { get; init; }
+
     /// <summary>Splits a cell at its directives.</summary>
     /// <exception cref="CellDirectiveException">An import names no file, or a directive is unknown.</exception>
     /// <exception cref="CellCompilationException">An expression is longer, or deeper, than the compiler survives.</exception>

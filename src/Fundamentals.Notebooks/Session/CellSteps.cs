@@ -56,7 +56,8 @@ internal sealed class CellSteps(ScriptChain chain, Func<string, string?, string>
 
             CellStep? last = null;
             var isShown = false;
-            foreach (var next in chain.Compile(provide(part), cancellationToken))
+            var provided = provide(part) with { DisplaysDiscarded = part.Path == cell };
+            foreach (var next in chain.Compile(provided, cancellationToken))
             {
                 compiled(next.Part);
                 if (next.Warnings.Count > 0)

@@ -114,10 +114,13 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
         var plain = Parse(part.Code, part.Path);
         CheckReferences(plain, part);
         var number = _compiled + 1;
+        var model = new Lazy<SemanticModel>(() => Compilation(number, plain, References(part)).GetSemanticModel(plain));
+        if (part.DisplaysDiscarded && DiscardedResults.Display(plain.GetCompilationUnitRoot(cancellationToken), model) is { } shown)
+            return Compile(part with { Code = shown.Apply(part.Code), DisplaysDiscarded = false }, origin.Then(shown), dialect, cancellationToken);
         using var image = new MemoryStream();
         using var symbols = new MemoryStream();
         var (compilation, emitted, edits) =
-            EmitWithProbes(number, plain, References(part), image, symbols, cancellationToken);
+            EmitWithProbes(number, plain, model, References(part), image, symbols, cancellationToken);
         if (origin.Steps.Count < MaxSteps
             && MovedNamespaces.Follow(plain.GetCompilationUnitRoot(cancellationToken), compilation.GlobalNamespace) is { } moved)
             return Compile(part with { Code = moved.Apply(part.Code) }, origin.Then(moved), dialect, cancellationToken);
@@ -181,10 +184,9 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
 
     // Falls back to the code without probes, so that errors are always about what the user wrote.
     private (CSharpCompilation Compilation, EmitResult Result, TextEdits[] Edits) EmitWithProbes(
-        int number, SyntaxTree plain, IReadOnlyList<MetadataReference> references,
+        int number, SyntaxTree plain, Lazy<SemanticModel> model, IReadOnlyList<MetadataReference> references,
         MemoryStream image, MemoryStream symbols, CancellationToken cancellationToken)
     {
-        var model = ModelOf(plain);
         var root = plain.GetCompilationUnitRoot(cancellationToken);
         foreach (var probes in _probes.Write(root, model, references.Count > 0).TakeWhile(edits => !edits.IsEmpty))
         {
