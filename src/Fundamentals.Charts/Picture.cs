@@ -83,6 +83,16 @@ public sealed class Picture
     /// <summary>Copies the figure, to be changed.</summary>
     internal JsonObject CopyFigure() => _figure.Value.DeepClone().AsObject();
 
+    /// <summary>
+    /// Adds data to the figure's <c>layout.meta</c>. It isn't part of <see cref="Chart"/>, whose traces a user may reorder.
+    /// </summary>
+    internal Picture WithMeta(string name, JsonNode data)
+    {
+        var figure = CopyFigure();
+        figure["layout"]!["meta"]![name] = data;
+        return new Picture(Chart, Title, AltText, figure);
+    }
+
     /// <summary>Makes a picture of a figure that is written already; the chart is the nearest that Plotly.NET can say.</summary>
     internal static Picture Of(GenericChart chart, string title, string altText, JsonObject figure) => new(chart, title, altText, figure);
 

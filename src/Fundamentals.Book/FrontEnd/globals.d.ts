@@ -11,4 +11,6 @@ interface Book {
 
 interface Window {
   book: Book;
+  /** Draws the charts in an element that aren't folded or drawn yet. Only pages with charts have it. */
+  drawCharts?(place: Element): Promise<void>;
 }

@@ -21,7 +21,7 @@ internal static class BookAssets
     // Serves the book where there is no network; a browser lets it do so for the files beside and below it only.
     private const string OfflineFile = "offline.js";
 
-    private static readonly string[] Scripts = ["settings.js", "book.js", "guesses.js", "page.js", "search.js", "story.js", "charts.js"];
+    private static readonly string[] Scripts = ["settings.js", "book.js", "page.js", "search.js", "charts.js"];
     private static readonly string[] LiveScripts = ["cells.js", "editor.js"];
 
     /// <summary>Writes them to the book's folder <c>assets</c>, and the engine to <see cref="EngineFolder"/>.</summary>

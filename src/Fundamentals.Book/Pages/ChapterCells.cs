@@ -48,6 +48,7 @@ internal sealed class ChapterCells(bool foldsAnswers = true)
             _isAsked = false;
         }
 
+        _html.Append(cell.Help?.ToHtml());
         if (endsExercise)
             EndSection();
     }

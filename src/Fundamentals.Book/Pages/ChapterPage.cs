@@ -16,14 +16,17 @@ internal sealed record RenderedPage(string Html, IReadOnlyDictionary<string, str
 /// <param name="run">The notebook with its outputs, and how its run ended.</param>
 internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun run)
 {
-    private const string ExerciseTag = "exercise";
-
     public async Task<RenderedPage> RenderAsync(CodeHighlighter highlighter)
     {
         var code = await HighlightAsync(highlighter);
         var links = new LinkResolver(plan, page.File, page.Notebook);
         var markdown = new MarkdownHtml(links, code) { AnchorsCells = true };
         var outputs = new OutputHtml(SafeHtml.Of, text => markdown.Render(text));
+        var chapterHelp = new ChapterHelp(plan, page);
+        var help = await chapterHelp.FindAsync(run.Document, highlighter);
+        List<string> problems = [.. chapterHelp.Problems];
+        foreach (var (source, file) in chapterHelp.Sources)
+            links.Sources[source] = file;
         // Nobody is to look for the cell that failed.
         var cells = new ChapterCells(foldsAnswers: run.Failure is null);
         foreach (var (index, cell) in run.Document.Cells.Index())
@@ -31,7 +34,7 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
             if (cell.Kind == CellKind.Markdown)
                 cells.AddText(markdown.RenderParts(cell.Source, cell));
             else if (cell.Kind == CellKind.Code && !string.IsNullOrWhiteSpace(cell.Source))
-                cells.AddCode(Rendered(cell, index), endsExercise: cell.HasTag(ExerciseTag));
+                cells.AddCode(Rendered(cell, index), endsExercise: cell.HasTag(ChapterHelp.ExerciseTag));
         }
 
         var body = $"""
@@ -46,13 +49,24 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
             {WorkData.Of(page.Role, run.Document, markdown.Headings).ToHtml()}
             {(plan.Engine is not null ? Notebook() + PageData.Of(page, run.Document).ToHtml() : string.Empty)}
             """;
-        return new RenderedPage(PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, AbilitiesWith(outputs)), links.Sources, markdown.Problems);
+        return new RenderedPage(PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, AbilitiesWith(outputs)), links.Sources, [.. markdown.Problems, .. problems]);
 
         CodeCell Rendered(Cell cell, int index) => new(
             CodeCell.KeyOf(cell, index), cell.ExecutionCount, code[cell.Source], cell.HasTag(CodeCell.HideInputTag), string.Concat(cell.Outputs.Select(outputs.Render)))
         {
             Guesses = CodeCell.GuessesOf(cell),
+            Answer = AnswerOf(cell),
+            Help = help.GetValueOrDefault(index),
         };
+
+        PredictionAnswer? AnswerOf(Cell cell)
+        {
+            var answer = PredictionAnswer.Of(cell, out var problem);
+            // A cell that failed or didn't run asks for no prediction.
+            if (problem is not null && run.Failure is null && !cell.Outputs.IsEmpty)
+                problems.Add(problem);
+            return answer;
+        }
     }
 
     // A cell that runs on the page may draw where none did before.

@@ -19,6 +19,12 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
     /// <summary>Gets the guesses to pick from, where the text asks what it will put out.</summary>
     public IReadOnlyList<string> Guesses { get; init; } = [];
 
+    /// <summary>Gets the answer to that question, or null if it has no definite one.</summary>
+    public PredictionAnswer? Answer { get; init; }
+
+    /// <summary>Gets the hints and solution that follow the cell, or null if it isn't an exercise.</summary>
+    public ExerciseHelp? Help { get; init; }
+
     private string Name => Number is null ? "Code, not run" : string.Create(CultureInfo.InvariantCulture, $"Cell {Number}");
 
     /// <summary>Gets what scripts know a cell of a notebook by.</summary>
@@ -61,11 +67,12 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
         var id = Html.Escape($"guess-{Key}");
         var buttons = string.Concat(Guesses.Select(guess => $"<button type=\"button\">{Html.Escape(guess)}</button>"));
         var (picks, placeholder) = Guesses.Count == 0
-            ? (string.Empty, string.Empty)
+            ? (string.Empty, NumberPlaceholder())
             : ($"<div class=\"picks\" role=\"group\" aria-label=\"Pick a guess\">{buttons}</div>\n", " placeholder=\"or in your own words\"");
+        var answer = Answer is null ? string.Empty : $" data-answer=\"{Html.Escape(Answer.ToJson())}\"";
         return $"""
-            <form class="guess">
-            <label for="{id}">What do you expect?</label>
+            <form class="guess"{answer}>
+            <label for="{id}">{Html.Escape(Answer?.Question ?? "What do you expect?")}</label>
             {picks}<input id="{id}"{placeholder} name="guess" maxlength="500" autocomplete="off" enterkeyhint="done">
             <button class="compare">Compare</button>
             <span><button type="button" class="show">Show the answer</button> <button type="button" class="always">Never ask</button></span>
@@ -73,4 +80,11 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
 
             """;
     }
+
+    private string NumberPlaceholder() => Answer switch
+    {
+        { Number: null } or null => string.Empty,
+        { Unit: { } unit } => $" placeholder=\"a number, in {Html.Escape(unit)}\"",
+        _ => " placeholder=\"a number\"",
+    };
 }

@@ -140,6 +140,13 @@ internal sealed class MarkdownHtml(LinkResolver links, IReadOnlyDictionary<strin
         return text.ToString();
     }
 
+    /// <summary>Gets the anchor of a heading, unless an earlier heading on its page has the same one.</summary>
+    public static string SlugOf(string text)
+    {
+        var kept = string.Concat(text.Trim().ToLowerInvariant().Select(c => c == ' ' ? '-' : c).Where(c => char.IsLetterOrDigit(c) || c is '-' or '_'));
+        return kept.Length == 0 ? "section" : kept;
+    }
+
     private static bool IsCSharp(FencedCodeBlock block) => block.Info is "csharp" or "cs" or "c#" or "C#";
 
     // The dot keeps these apart from the slugs of headings.
@@ -161,8 +168,7 @@ internal sealed class MarkdownHtml(LinkResolver links, IReadOnlyDictionary<strin
     // As on GitHub: lower case, spaces to hyphens, punctuation left out, and a number after what was there before.
     private string Slug(string text)
     {
-        var kept = string.Concat(text.Trim().ToLowerInvariant().Select(c => c == ' ' ? '-' : c).Where(c => char.IsLetterOrDigit(c) || c is '-' or '_'));
-        var name = kept.Length == 0 ? "section" : kept;
+        var name = SlugOf(text);
         var slug = name;
         for (var i = 1; !_slugs.Add(slug); i++)
             slug = string.Create(CultureInfo.InvariantCulture, $"{name}-{i}");

@@ -40,8 +40,7 @@ internal static class PageFrame
             <link rel="stylesheet" href="{root}assets/book.css">
             <script nonce="{nonce}" src="{root}assets/settings.js"{(abilities.HasFlag(PageAbilities.Live) ? " data-live" : string.Empty)}></script>
             {Definitions(plan, file, root, nonce)}<script nonce="{nonce}" defer src="{root}assets/book.js"></script>
-            <script nonce="{nonce}" defer src="{root}assets/page.js"></script>
-            <script nonce="{nonce}" defer src="{root}assets/guesses.js"></script>{(abilities.HasFlag(PageAbilities.Charts) ? Charts(root, nonce) : string.Empty)}
+            <script nonce="{nonce}" defer src="{root}assets/page.js"></script>{(abilities.HasFlag(PageAbilities.Charts) ? Charts(root, nonce) : string.Empty)}
             </head>
             <body>
             <a class="skip" href="#main">Skip to content</a>
@@ -75,7 +74,6 @@ internal static class PageFrame
 
             <script type="application/json" id="dark-colors">{dark}</script>
             <script nonce="{nonce}" defer src="{root}assets/plotly.min.js"></script>
-            <script nonce="{nonce}" defer src="{root}assets/story.js"></script>
             <script nonce="{nonce}" defer src="{root}assets/charts.js"></script>
             """;
     }

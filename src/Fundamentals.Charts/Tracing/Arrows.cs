@@ -12,11 +12,16 @@ internal static class Arrows
     // Vermilion is kept for what went wrong; black and yellow are hard to tell from lines and paper.
     private static readonly string[] Colors = [Palette.ColorOf(0), Palette.ColorOf(2), Palette.ColorOf(3), Palette.ColorOf(4), Palette.ColorOf(5)];
 
-    public static IEnumerable<Trace> Draw(IReadOnlyList<Arrow> arrows, SpaceTimeScale scale)
+    public static IEnumerable<Trace> Draw(IReadOnlyList<Arrow> arrows, SpaceTimeScale scale, SpaceTimeEvents events)
     {
         var types = TypesOf(arrows);
         foreach (var group in arrows.GroupBy(arrow => (Type: TypeOf(arrow, types), Dash: DashOf(arrow.Flight))).OrderBy(group => Rank(group.Key.Type, types)).ThenBy(group => group.Key.Dash, StringComparer.Ordinal))
-            yield return Lines([.. group], group.Key.Type, group.Key.Dash, ColorOf(group.Key.Type, types), scale).With(("showlegend", false));
+        {
+            var lines = Lines([.. group], group.Key.Type, group.Key.Dash, ColorOf(group.Key.Type, types), scale);
+            events.AddMessages(lines, [.. group.Select(arrow => arrow.Flight)]);
+            yield return lines.With(("showlegend", false));
+        }
+
         if (types.Count > 1)
         {
             foreach (var type in arrows.Select(arrow => TypeOf(arrow, types)).Distinct(StringComparer.Ordinal).OrderBy(type => Rank(type, types)))
@@ -48,6 +53,7 @@ internal static class Arrows
 
     private static Trace Lines(IReadOnlyList<Arrow> arrows, string type, string dash, string color, SpaceTimeScale scale)
     {
+        // Start, middle, end and a gap. The format of SpaceTimeEvents depends on this layout.
         const int points = 4;
         var (x, y) = (new double?[arrows.Count * points], new double?[arrows.Count * points]);
         var (heads, hover) = (new int[arrows.Count * points], new string[arrows.Count * points]);

@@ -9,15 +9,15 @@ namespace Fundamentals.Charts;
 /// </summary>
 internal static class LineEvents
 {
-    public static IEnumerable<Trace> Draw(SpaceTimeScene scene, SpaceTimeScale scale)
+    public static IEnumerable<Trace> Draw(SpaceTimeScene scene, SpaceTimeScale scale, SpaceTimeEvents events)
     {
         for (var i = 0; i < scene.Lines.Count; i++)
             yield return Line(i, scale);
-        if (Marks(scene, scale, TraceKind.Timer, "timer", "line-ns-open", 12, Palette.Ink) is { } timers)
+        if (Marks(scene, scale, events, TraceKind.Timer, "timer", "line-ns-open", 12, Palette.Ink) is { } timers)
             yield return timers;
-        if (Marks(scene, scale, TraceKind.Timeout, "timeout", "hourglass", 9, Palette.ColorOf(1)) is { } timeouts)
+        if (Marks(scene, scale, events, TraceKind.Timeout, "timeout", "hourglass", 9, Palette.ColorOf(1)) is { } timeouts)
             yield return timeouts;
-        if (Marks(scene, scale, TraceKind.Note, "note", "diamond", 8, Palette.Ink) is { } notes)
+        if (Marks(scene, scale, events, TraceKind.Note, "note", "diamond", 8, Palette.Ink) is { } notes)
             yield return notes;
     }
 
@@ -29,10 +29,14 @@ internal static class LineEvents
         ("hoverinfo", "skip"),
         ("showlegend", false));
 
-    private static Trace? Marks(SpaceTimeScene scene, SpaceTimeScale scale, TraceKind kind, string name, string symbol, int size, string color)
+    private static Trace? Marks(
+        SpaceTimeScene scene, SpaceTimeScale scale, SpaceTimeEvents events,
+        TraceKind kind, string name, string symbol, int size, string color)
     {
         var marks = scene.Events.Where(happened => happened.Kind == kind).ToList();
-        return marks.Count == 0 ? null : new Trace("scatter").With(
+        if (marks.Count == 0)
+            return null;
+        var trace = new Trace("scatter").With(
             ("name", name),
             ("mode", "markers"),
             ("x", marks.Select(mark => scale.Of(mark.At)).ToArray()),
@@ -41,6 +45,8 @@ internal static class LineEvents
             ("hoverinfo", "text"),
             ("hovertext", marks.Select(mark => $"{PlotlyText.Literal(mark.Node)}, {name} at {scale.Clock.Text(mark.At)}:<br>{PlotlyText.Literal(What(mark))}").ToArray()),
             ("showlegend", kind is not TraceKind.Note));
+        events.AddMarks(trace, name, marks.Select(What));
+        return trace;
     }
 
     private static string What(TraceEvent mark) => mark.Message is { } request ? $"{request.To} did not respond to {request.Body}" : $"{mark.Detail}";

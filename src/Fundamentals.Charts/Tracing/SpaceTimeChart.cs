@@ -70,11 +70,19 @@ public static class SpaceTimeChart
         var bands = FaultBands.Of(scene, scale);
         Arrow[] arrows = [.. scene.Flights.Select(flight => Arrow.Of(flight, scene, scale, bands))];
         var stamps = new EventStamps(scene, options.Stamp);
-        Plotly.NET.Trace[] traces = [.. FaultBands.Draw(bands, scale), .. LineEvents.Draw(scene, scale), .. Arrows.Draw(arrows, scale), .. stamps.Draw(scale)];
+        var events = new SpaceTimeEvents(scene, scale);
+        Plotly.NET.Trace[] traces =
+        [
+            .. FaultBands.Draw(bands, scale),
+            .. LineEvents.Draw(scene, scale, events),
+            .. Arrows.Draw(arrows, scale, events),
+            .. stamps.Draw(scale),
+        ];
         title ??= SpaceTimeText.Finding(scene);
         var labels = SpaceTimeLabels.Of(scene, scale, arrows, bands, stamps, options.Label ?? BodyText.Short);
         var legendRows = Legend.RowsOf(traces, scale.Width);
-        return Picture.Of(traces, LayoutOf(scene, scale, labels, legendRows), title, $"{title}. {SpaceTimeText.Describe(scene, scale)}{stamps.Describe(scale)}");
+        return Picture.Of(traces, LayoutOf(scene, scale, labels, legendRows), title, $"{title}. {SpaceTimeText.Describe(scene, scale)}{stamps.Describe(scale)}")
+            .WithMeta(SpaceTimeEvents.Name, events.ToJson(traces));
     }
 
     private static Layout LayoutOf(SpaceTimeScene scene, SpaceTimeScale scale, DynamicObj.DynamicObj[] labels, int legendRows)

@@ -50,6 +50,31 @@ public sealed class StoryTests(WrittenBook book)
     }
 
     [Fact]
+    public async Task Diagram_SavedByAnEarlierRelease_IsDrawnWithoutAStepper()
+    {
+        var open = await book.OpenAsync("00-start-here.html");
+        var html = await File.ReadAllTextAsync(Path.Combine(book.Folder, "00-start-here.html"), TestContext.Current.CancellationToken);
+
+        await open.Page.EvaluateAsync(
+            """
+            async html => {
+              const chart = new DOMParser().parseFromString(html, "text/html").querySelector("figure.chart");
+              const script = chart.querySelector("script");
+              const figure = JSON.parse(script.textContent);
+              delete figure.layout.meta.spaceTime;
+              script.textContent = JSON.stringify(figure);
+              chart.id = "earlier";
+              await book.adopt(document.querySelector("article").appendChild(chart));
+            }
+            """,
+            html);
+
+        Assert.Equal(1, await open.CountAsync("#earlier[data-drawn=true]"));
+        Assert.Equal(0, await open.CountAsync("#earlier .story"));
+        Assert.Empty(open.Problems);
+    }
+
+    [Fact]
     public async Task Play_OfADiagram_GoesOnToTheWholePicture()
     {
         var open = await book.OpenAsync("00-start-here.html");

@@ -3,6 +3,9 @@ import "../work/page/main";
 import { addPhoneCharts } from "./charts/setup";
 import { addDefinitions } from "./glossary/setup";
 import { addSearch } from "./search/setup";
+import "./exercise-help";
+import "./stepper/main";
+import "./guesses/main";
 
 addSearch();
 addDefinitions();

@@ -1,0 +1,82 @@
+// Keeps the answer to each prediction folded until the reader makes a guess or asks to see it.
+import { required } from "../../dom";
+import { Prediction } from "./prediction";
+
+const root = document.documentElement;
+const predictions = [...document.querySelectorAll<HTMLFormElement>("form.guess")].map((form) => new Prediction(form));
+
+function setAsking(isOn: boolean): void {
+  root.dataset.predict = isOn ? "on" : "off";
+  try {
+    localStorage.setItem("predict", root.dataset.predict);
+  } catch {
+    // Without storage, the setting applies to this page only.
+  }
+}
+
+/** An empty guess means that the reader skipped the question. */
+function submit(prediction: Prediction, guess: string): void {
+  const saved = prediction.toSaved(guess);
+  window.book.work.guesses = { ...window.book.work.guesses, [prediction.key]: saved };
+  // The form had the focus, and a screen reader should continue with the verdict.
+  const shown = prediction.reveal(saved);
+  shown.tabIndex = -1;
+  shown.focus({ preventScroll: true });
+  prediction.drawCharts();
+}
+
+function unfold(matches: (prediction: Prediction) => boolean): void {
+  const open = predictions.filter((prediction) => prediction.isOpen && matches(prediction));
+  for (const prediction of open) prediction.reveal();
+  // Sections nest, so one prediction's charts may be inside another's section.
+  const outermost = open.filter((inner) => !open.some((outer) => outer.folded[1].contains(inner.folded[0])));
+  for (const prediction of outermost) prediction.drawCharts();
+}
+
+function listen(prediction: Prediction): void {
+  const { form, input } = prediction;
+  form.addEventListener("submit", (event) => {
+    event.preventDefault();
+    if (input.value.trim()) submit(prediction, input.value.trim());
+    else input.focus();
+  });
+  for (const choice of prediction.choices) choice.addEventListener("click", () => submit(prediction, choice.textContent));
+  required(form, ".show").addEventListener("click", () => submit(prediction, ""));
+  required(form, ".always").addEventListener("click", () => {
+    setAsking(false);
+    unfold(() => true);
+  });
+}
+
+/** The fragment can be anything, such as a share link or a damaged address. */
+function linkTarget(): HTMLElement | null {
+  const fragment = location.hash.slice(1);
+  try {
+    return document.getElementById(fragment) ?? document.getElementById(decodeURIComponent(fragment));
+  } catch {
+    return null;
+  }
+}
+
+function unfoldLinkTarget(): void {
+  const target = linkTarget();
+  if (!target?.closest(".folded")) return;
+  unfold((prediction) => prediction.folded.some((part) => part.contains(target)));
+  target.scrollIntoView();
+}
+
+// This runs before charts.js, so the page draws the charts that are unfolded here along with the rest.
+for (const prediction of predictions) {
+  listen(prediction);
+  const saved = root.dataset.predict === "on" ? window.book.work.guesses[prediction.key] : "";
+  if (saved !== undefined) prediction.reveal(saved);
+}
+unfoldLinkTarget();
+addEventListener("hashchange", unfoldLinkTarget);
+
+window.book.setAsking = setAsking;
+window.book.askGuess = (cell) => {
+  const input = cell.querySelector<HTMLInputElement>(".guess input");
+  input?.focus();
+  return input !== null;
+};
