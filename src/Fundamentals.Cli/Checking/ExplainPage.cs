@@ -2,7 +2,6 @@ using System.Text;
 using Fundamentals.Book;
 using Fundamentals.Charts;
 using Fundamentals.Checkers;
-using Fundamentals.Cli.Running;
 using Fundamentals.Histories;
 
 namespace Fundamentals.Cli.Checking;
