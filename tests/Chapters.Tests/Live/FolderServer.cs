@@ -1,5 +1,4 @@
 using System.Net;
-using System.Net.Sockets;
 
 namespace Chapters.Tests.Live;
 
@@ -18,7 +17,7 @@ internal sealed class FolderServer : IDisposable
     public FolderServer(string folder, string page)
     {
         (_folder, _page) = (folder, page);
-        Address = $"http://127.0.0.1:{FreePort()}{Path}";
+        Address = $"http://127.0.0.1:{Ports.Free()}{Path}";
         _listener.Prefixes.Add(Address);
         _listener.Start();
         _ = ServeAsync();
@@ -28,13 +27,6 @@ internal sealed class FolderServer : IDisposable
     public string Address { get; }
 
     public void Dispose() => _listener.Close();
-
-    private static int FreePort()
-    {
-        using var free = new TcpListener(IPAddress.Loopback, 0);
-        free.Start();
-        return ((IPEndPoint)free.LocalEndpoint).Port;
-    }
 
     private async Task ServeAsync()
     {

@@ -21,7 +21,7 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
         Chromium.Require();
         await tool.RunAsync(_folder.Path, "install");
         await tool.RunAsync(_folder.Path, "init", "mine");
-        var port = ToolTests.FreePort();
+        var port = Ports.Free();
         var token = Guid.NewGuid().ToString("N");
         using var server = Start(jupyterLab, port, token);
         await server.SaysAsync("is running at");

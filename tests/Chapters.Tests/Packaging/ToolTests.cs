@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using Chapters.Tests.Pages;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
@@ -20,7 +18,7 @@ public sealed class ToolTests(InstalledTool tool) : IDisposable
         Chromium.Require();
         await tool.RunAsync(_folder.Path, "init", "mine");
         _folder.Write("notebooks/unrelated.ipynb", "not ours");
-        var port = FreePort();
+        var port = Ports.Free();
         using var serve = new ProgramRun(tool.Program, ["serve", "--port", $"{port}"], _folder.Path);
         await serve.SaysAsync("Press Ctrl-C");
         using var playwright = await Playwright.CreateAsync();
@@ -84,11 +82,4 @@ public sealed class ToolTests(InstalledTool tool) : IDisposable
 
     private static int CountResults(string notebook) =>
         NotebookDocument.Load(notebook).Cells.SelectMany(cell => cell.Outputs).OfType<ResultOutput>().Count();
-
-    internal static int FreePort()
-    {
-        using var listener = new TcpListener(IPAddress.Loopback, 0);
-        listener.Start();
-        return ((IPEndPoint)listener.LocalEndpoint).Port;
-    }
 }

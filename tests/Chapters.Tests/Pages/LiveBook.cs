@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using Microsoft.Playwright;
 
 namespace Chapters.Tests.Pages;
@@ -43,17 +41,10 @@ public sealed class LiveBook : IAsyncLifetime
         _folder.Dispose();
     }
 
-    private static int FreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
-    }
-
     private async Task<OpenPage> ServeAsync()
     {
         string[] notebooks = Sweep.IsWhole ? [] : ["notebooks/00-start-here.ipynb", "notebooks/04-consistency-models.ipynb"];
-        var port = FreePort();
+        var port = Ports.Free();
         _address = $"http://localhost:{port}/";
         _server = new ProgramRun("dotnet", [Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll"), "serve", .. notebooks, "--live", _engine, "--output", _folder["book"], "--port", $"{port}"], Book.Root);
         await _server.SaysAsync(_address);
