@@ -36,7 +36,7 @@ internal static class ServeCommand
         command.Add(port);
         command.SetAction(async (arguments, cancellationToken) =>
         {
-            using var server = BookServer.Listen(arguments.GetValue(port));
+            await using var server = await BookServer.ListenAsync(arguments.GetValue(port));
             var named = arguments.GetValue(notebooks) ?? [];
             return await ServeAsync(server, named, arguments.GetValue(output), arguments.GetValue(live), cancellationToken);
         });

@@ -1,137 +1,123 @@
 using System.Globalization;
-using System.IO.Compression;
-using System.Net;
+using System.Net.Sockets;
 using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Running;
+using Microsoft.AspNetCore.Builder;
+using Microsoft.AspNetCore.Hosting;
+using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.StaticFiles;
+using Microsoft.Extensions.DependencyInjection;
+using Microsoft.Extensions.FileProviders;
+using Microsoft.Extensions.FileProviders.Physical;
+using Microsoft.Extensions.Hosting;
 
 namespace Fundamentals.Cli.Serving;
 
-/// <summary>
-/// Serves a book to the browsers of this machine, and nothing but its files. It answers to the name <c>localhost</c> alone,
-/// so that no page from elsewhere can read it under a name of its own.
-/// </summary>
-internal sealed class BookServer : IDisposable
+/// <summary>Serves a book's files on the loopback interface.</summary>
+internal sealed class BookServer : IAsyncDisposable
 {
-    // Cells run in a worker, which has the policy of its own file: it loads the engine, and reaches no other machine.
+    // The only accepted host name, which defeats DNS rebinding. The Host header's port isn't checked, so forwarded
+    // ports work. Codespaces sends this name too, and puts the public one in X-Forwarded-Host.
+    private const string HostName = "localhost";
+
+    // A worker gets its policy from its own script. This one lets cells load the engine but not reach other machines.
     private const string EnginePolicy = "default-src 'self' 'wasm-unsafe-eval'";
 
-    private readonly HttpListener _listener;
+    private readonly TaskCompletionSource<RequestDelegate> _book =
+        new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private readonly WebApplication _app;
 
-    private BookServer(HttpListener listener, string address) => (_listener, Address) = (listener, address);
+    private BookServer(int port)
+    {
+        Address = string.Create(CultureInfo.InvariantCulture, $"http://{HostName}:{port}/");
 
-    /// <summary>Gets the address of the book.</summary>
+        // The empty builder reads no environment variables or settings files, and logs nothing.
+        var builder = WebApplication.CreateEmptyBuilder(new() { ContentRootPath = AppContext.BaseDirectory });
+        builder.WebHost.UseKestrelCore().ConfigureKestrel(kestrel => kestrel.ListenLocalhost(port));
+        builder.Services.AddSingleton<IHostLifetime, CommandLifetime>();
+        builder.Services.AddResponseCompression();
+        builder.Services.AddHostFiltering(filter =>
+        {
+            filter.AllowedHosts = [HostName];
+            filter.AllowEmptyHosts = false;
+        });
+        _app = builder.Build();
+        _app.UseHostFiltering();
+        _app.UseResponseCompression();
+        _app.Run(async context => await (await _book.Task.WaitAsync(context.RequestAborted))(context));
+    }
+
+    /// <summary>Gets the book's URL.</summary>
     public string Address { get; }
 
-    /// <summary>Begins to listen.</summary>
-    /// <param name="port">The port. What a reader's browser keeps, it keeps for this one.</param>
-    /// <exception cref="UserException">Something else listens there, or nobody may.</exception>
-    public static BookServer Listen(int port)
+    /// <summary>Starts listening. Requests wait until <see cref="ServeAsync"/> is called.</summary>
+    /// <param name="port">The port. Browsers store the reader's work separately for each port.</param>
+    /// <exception cref="UserException">The port is in use, or needs privileges.</exception>
+    public static async Task<BookServer> ListenAsync(int port)
     {
-        var address = string.Create(CultureInfo.InvariantCulture, $"http://localhost:{port}/");
-        var listener = new HttpListener { Prefixes = { address } };
+        var server = new BookServer(port);
         try
         {
-            listener.Start();
-            return new BookServer(listener, address);
+            await server._app.StartAsync();
+            return server;
         }
-        catch (HttpListenerException e)
+        catch (Exception e) when (e is IOException or SocketException)
         {
-            listener.Close();
-            throw new UserException($"--port {port}: cannot listen on this port ({e.Message}). If the book is open in another terminal, use that; otherwise choose another port.");
+            await server.DisposeAsync();
+            throw new UserException(
+                $"--port {port}: cannot listen on this port ({e.GetBaseException().Message}). "
+                + "If the book is open in another terminal, use that; otherwise choose another port.");
         }
     }
 
-    /// <summary>Answers until it is told to stop.</summary>
-    /// <param name="folder">The folder of the book.</param>
-    /// <param name="cancellationToken">Stops.</param>
+    /// <summary>Serves a folder until the token is canceled.</summary>
+    /// <param name="folder">The book's folder, as a full path.</param>
+    /// <param name="cancellationToken">Ends the returned task, without an exception.</param>
     public async Task ServeAsync(string folder, CancellationToken cancellationToken)
     {
-        await using var stop = cancellationToken.Register(_listener.Close);
-        while (true)
+        using var files = new PhysicalFileProvider(folder, ExclusionFilters.None);
+        var pipeline = ((IApplicationBuilder)_app).New();
+        pipeline.UseDefaultFiles(
+            new DefaultFilesOptions { FileProvider = files, DefaultFileNames = [BookPlan.IndexFile] });
+        pipeline.UseStaticFiles(new StaticFileOptions
         {
-            HttpListenerContext context;
-            try
-            {
-                context = await _listener.GetContextAsync();
-            }
-            catch (Exception e) when (e is HttpListenerException or ObjectDisposedException && cancellationToken.IsCancellationRequested)
-            {
-                return;
-            }
-
-            _ = AnswerAsync(folder, context);
-        }
+            FileProvider = files,
+            ContentTypeProvider = ContentTypes(),
+            ServeUnknownFileTypes = true,
+            DefaultContentType = "application/octet-stream",
+            OnPrepareResponse = AddHeaders,
+        });
+        _book.SetResult(pipeline.Build());
+        await Task.Delay(Timeout.Infinite, cancellationToken).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
     }
 
-    public void Dispose() => _listener.Close();
+    /// <summary>Stops at once, without waiting for downloads to finish.</summary>
+    public async ValueTask DisposeAsync() => await _app.DisposeAsync();
 
-    /// <summary>Finds the file that a path names; null where there is none in the folder.</summary>
-    internal static string? FileOf(string folder, string path)
+    private static FileExtensionContentTypeProvider ContentTypes() => new()
     {
-        var name = Uri.UnescapeDataString(path).TrimStart('/');
-        if (name.Contains('\0'))
-            return null;
-        var file = Path.GetFullPath(name.Length == 0 ? BookPlan.IndexFile : name, folder);
-        return file.StartsWith(Path.TrimEndingDirectorySeparator(folder) + Path.DirectorySeparatorChar, StringComparison.Ordinal) && File.Exists(file) ? file : null;
-    }
-
-    private static async Task AnswerAsync(string folder, HttpListenerContext context)
-    {
-        try
+        Mappings =
         {
-            var file = context.Request.HttpMethod is "GET" or "HEAD" ? FileOf(folder, context.Request.Url!.AbsolutePath) : null;
-            if (file is null)
-                context.Response.StatusCode = (int)HttpStatusCode.NotFound;
-            else
-                await SendAsync(file, context.Request, context.Response);
-            // Not disposed, which would cut off what the same connection is asked next.
-            context.Response.Close();
-        }
-        catch (Exception e) when (e is HttpListenerException or IOException or ObjectDisposedException)
-        {
-            // The reader has left.
-        }
-    }
-
-    private static async Task SendAsync(string file, HttpListenerRequest request, HttpListenerResponse response)
-    {
-        var changed = File.GetLastWriteTimeUtc(file).ToString("R", CultureInfo.InvariantCulture);
-        response.Headers["Last-Modified"] = changed;
-        response.Headers["Cache-Control"] = "no-cache";
-        response.Headers["X-Content-Type-Options"] = "nosniff";
-        if (Path.GetFileName(file) == BookAssets.EngineFile)
-            response.Headers["Content-Security-Policy"] = EnginePolicy;
-        var type = TypeOf(file);
-        response.ContentType = type ?? "application/octet-stream";
-        if (request.Headers["If-Modified-Since"] == changed)
-        {
-            response.StatusCode = (int)HttpStatusCode.NotModified;
-            return;
-        }
-
-        if (request.HttpMethod == "HEAD")
-            return;
-        await using var content = File.OpenRead(file);
-        if (type is null || request.Headers["Accept-Encoding"]?.Contains("gzip", StringComparison.Ordinal) != true)
-        {
-            response.ContentLength64 = content.Length;
-            await content.CopyToAsync(response.OutputStream);
-            return;
-        }
-
-        // For who reads from afar, through the tunnel of a codespace. What has no type of its own here is packed already.
-        response.Headers["Content-Encoding"] = "gzip";
-        await using var compressed = new GZipStream(response.OutputStream, CompressionLevel.Fastest);
-        await content.CopyToAsync(compressed);
-    }
-
-    private static string? TypeOf(string file) => Path.GetExtension(file) switch
-    {
-        ".html" => "text/html; charset=utf-8",
-        ".css" => "text/css; charset=utf-8",
-        ".js" => "text/javascript; charset=utf-8",
-        ".json" => "application/json",
-        ".wasm" => "application/wasm",
-        _ => null,
+            [".html"] = "text/html; charset=utf-8",
+            [".css"] = "text/css; charset=utf-8",
+            [".js"] = "text/javascript; charset=utf-8",
+        },
     };
+
+    private static void AddHeaders(StaticFileResponseContext response)
+    {
+        var headers = response.Context.Response.Headers;
+        headers.CacheControl = "no-cache";
+        headers.XContentTypeOptions = "nosniff";
+        if (response.File.Name == BookAssets.EngineFile)
+            headers.ContentSecurityPolicy = EnginePolicy;
+    }
+
+    // The default lifetime would handle Ctrl-C itself, but the command needs it to cancel a build.
+    private sealed class CommandLifetime : IHostLifetime
+    {
+        public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+    }
 }

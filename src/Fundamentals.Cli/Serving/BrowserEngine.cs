@@ -36,7 +36,12 @@ internal sealed class BrowserEngine(Repository repository)
         }
     }
 
-    private static DateTime LastChange(DirectoryInfo folder) => folder.EnumerateFiles("*", SearchOption.AllDirectories).Max(file => file.LastWriteTimeUtc);
+    /// <summary>Finds when a file in the folder last changed, ignoring npm packages.</summary>
+    internal static DateTime LastChange(DirectoryInfo folder) => folder.EnumerateFileSystemInfos()
+        .Where(entry => entry.Name != "node_modules")
+        .Select(entry => entry is DirectoryInfo child ? LastChange(child) : entry.LastWriteTimeUtc)
+        .DefaultIfEmpty()
+        .Max();
 
     private bool IsNew() => File.Exists(Path.Combine(_folder.FullName, BookAssets.EngineFile))
         && LastChange(_folder) > LastChange(new DirectoryInfo(Path.Combine(repository.Root, "src")))

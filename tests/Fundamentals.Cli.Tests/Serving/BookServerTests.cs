@@ -1,24 +1,24 @@
 using System.Net;
-using System.Net.Sockets;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Serving;
 
 namespace Fundamentals.Cli.Tests.Serving;
 
-public sealed class BookServerTests : IDisposable
+public sealed class BookServerTests : IAsyncLifetime
 {
     private readonly TemporaryFolder _folder = new();
     private readonly CancellationTokenSource _end = new();
     private readonly HttpClient _client = new(new SocketsHttpHandler { AutomaticDecompression = DecompressionMethods.GZip });
-    private readonly BookServer _server;
-    private readonly Task _serving;
+    private BookServer _server = null!;
+    private Task _serving = null!;
 
-    public BookServerTests()
+    public async ValueTask InitializeAsync()
     {
         _folder.Write("book/index.html", "the book");
         _folder.Write("book/live/worker.js", "the engine");
+        _folder.Write("book/live/libraries.pack", "the libraries");
         _folder.Write("private.txt", "private");
-        _server = BookServer.Listen(FreePort());
+        _server = await BookServer.ListenAsync(Ports.Free());
         _serving = _server.ServeAsync(_folder["book"], _end.Token);
     }
 
@@ -26,6 +26,7 @@ public sealed class BookServerTests : IDisposable
     [InlineData("", "text/html; charset=utf-8", "the book")]
     [InlineData("index.html?a=b", "text/html; charset=utf-8", "the book")]
     [InlineData("live/worker.js", "text/javascript; charset=utf-8", "the engine")]
+    [InlineData("live/libraries.pack", "application/octet-stream", "the libraries")]
     public async Task Serve_AFileOfTheBook_GivesItWithItsType(string path, string type, string content)
     {
         using var response = await _client.GetAsync(new Uri(_server.Address + path), TestContext.Current.CancellationToken);
@@ -40,8 +41,46 @@ public sealed class BookServerTests : IDisposable
     [InlineData("/%2e%2e/private.txt")]
     [InlineData("/..%2fprivate.txt")]
     [InlineData("/live")]
-    [InlineData("/a%00b")]
-    public void FileOf_WhatIsNotInTheFolder_IsNull(string path) => Assert.Null(BookServer.FileOf(_folder["book"], path));
+    [InlineData("/..%5cprivate.txt")]
+    [InlineData("/a%00b", HttpStatusCode.BadRequest)]
+    public async Task Serve_APathOutsideTheBook_Refuses(string path, HttpStatusCode status = HttpStatusCode.NotFound)
+    {
+        var verbatim = new UriCreationOptions { DangerousDisablePathAndQueryCanonicalization = true };
+
+        using var response = await _client.GetAsync(
+            new Uri(_server.Address.TrimEnd('/') + path, verbatim), TestContext.Current.CancellationToken);
+
+        Assert.Equal(status, response.StatusCode);
+    }
+
+    [Theory]
+    [InlineData("index.html", "gzip", "")]
+    [InlineData("live/worker.js", "gzip", "default-src 'self' 'wasm-unsafe-eval'")]
+    [InlineData("live/libraries.pack", "", "")]
+    public async Task Serve_AFile_SetsItsHeaders(string path, string encoding, string policy)
+    {
+        using var client = new HttpClient { DefaultRequestHeaders = { { "Accept-Encoding", "gzip" } } };
+
+        using var response = await client.GetAsync(
+            new Uri(_server.Address + path), TestContext.Current.CancellationToken);
+
+        var headers = response.Headers.Concat(response.Content.Headers)
+            .ToLookup(header => header.Key, header => string.Join(',', header.Value), StringComparer.Ordinal);
+        string[] names = ["Cache-Control", "X-Content-Type-Options", "Content-Encoding", "Content-Security-Policy"];
+        Assert.Equal(["no-cache", "nosniff", encoding, policy], names.Select(name => string.Concat(headers[name])));
+    }
+
+    [Fact]
+    public async Task Serve_ThroughAForwardedPort_Responds()
+    {
+        using var request = new HttpRequestMessage(HttpMethod.Get, _server.Address);
+        request.Headers.Host = "localhost:1234";
+        request.Headers.Add("X-Forwarded-Host", "book.example");
+
+        using var response = await _client.SendAsync(request, TestContext.Current.CancellationToken);
+
+        Assert.Equal(HttpStatusCode.OK, response.StatusCode);
+    }
 
     [Fact]
     public async Task Serve_UnderAnotherName_Refuses()
@@ -91,28 +130,21 @@ public sealed class BookServerTests : IDisposable
     }
 
     [Fact]
-    public void Listen_WhereSomethingListens_SaysSo()
+    public async Task Listen_WhereSomethingListens_SaysSo()
     {
         var port = new Uri(_server.Address).Port;
 
-        var error = Assert.Throws<UserException>(() => BookServer.Listen(port));
+        var error = await Assert.ThrowsAsync<UserException>(() => BookServer.ListenAsync(port));
 
         Assert.StartsWith($"--port {port}: cannot listen on this port (", error.Message, StringComparison.Ordinal);
     }
 
-    public void Dispose()
+    public async ValueTask DisposeAsync()
     {
-        _end.Cancel();
+        await _end.CancelAsync();
         _end.Dispose();
-        _server.Dispose();
+        await _server.DisposeAsync();
         _client.Dispose();
         _folder.Dispose();
-    }
-
-    private static int FreePort()
-    {
-        using var probe = new TcpListener(IPAddress.Loopback, 0);
-        probe.Start();
-        return ((IPEndPoint)probe.LocalEndpoint).Port;
     }
 }
