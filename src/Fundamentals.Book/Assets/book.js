@@ -141,7 +141,7 @@
     document.addEventListener("keydown", turnPages);
     systemDark.addEventListener("change", announceTheme);
     printing.addEventListener("change", announceTheme);
-    if (root.dataset.live) await import("./cells.js");
+    if (root.dataset.live) await import("./cells.js").catch(report);
     await adopt(document.body);
     root.dataset.ready = "true";
   };

@@ -17,16 +17,17 @@ const bundles: Record<string, BuildOptions> = {
   "search/main": { outfile: `${assets}/search.js`, format: "iife" },
   "live/main": { outfile: `${assets}/cells.js`, plugins: [lazyEditor] },
   "editor/main": { outfile: `${assets}/editor.js` },
+  "workers/offline": { outfile: `${assets}/offline.js`, format: "iife" },
   "workers/engine": {
     outfile: "../../Fundamentals.Browser/worker.js",
     external: ["./_framework/dotnet.js", "./Sqlite/connections.js"],
   },
 };
 
-/** The licenses of the libraries in a bundle, from the notice.txt next to its entry point. */
+/** The licenses of the libraries in a bundle, from the ENTRY.notice.txt or notice.txt next to its entry point. */
 function noticeOf(entry: string): string {
-  const file = join(dirname(entry), "notice.txt");
-  return existsSync(file) ? readFileSync(file, "utf8").trim() : "";
+  const file = [`${entry}.notice.txt`, join(dirname(entry), "notice.txt")].find(existsSync);
+  return file ? readFileSync(file, "utf8").trim() : "";
 }
 
 for (const [entry, options] of Object.entries(bundles)) {

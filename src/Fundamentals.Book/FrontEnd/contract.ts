@@ -3,10 +3,48 @@
 /** Raise this, and PageData.ContractVersion in C#, for a change that an older page or engine would misread. */
 export const CONTRACT_VERSION = 1;
 
+/** The ID of the edition that this script belongs to. Edition.cs stamps it into cells.js and the engine's worker.js. */
+export const scriptEdition = (): string | undefined => (globalThis as { bookEdition?: string }).bookEdition;
+
+export const EDITION_MISMATCH = "The book has been updated since this page was opened. Reload the page to run cells.";
+
+// The generator to the service worker
+
+/** The contents of assets/edition.json. */
+export interface Manifest {
+  version: 1;
+  id: string;
+  /** The first hex digits of each file's SHA-256 hash, by its path within the book. */
+  files: Record<string, string>;
+}
+
+// The page and the service worker
+
+/** The service worker replies to each request with an OfflineStatus, on the port that comes with it. */
+export type OfflineRequest =
+  /** Serve this tab and its workers from this edition only. */
+  | { type: "pin"; edition: string }
+  /** Look for a newer edition. */
+  | { type: "check" }
+  /** Download the whole book, and later editions too. */
+  | { type: "save" };
+
+/** Also sent to every tab when a download ends. */
+export interface OfflineStatus {
+  /** The edition that the server had when it was last reachable. */
+  latest: string | undefined;
+  /** The newest edition that is completely cached. */
+  saved: string | undefined;
+  /** The reader has run a cell, so editions are downloaded for offline use. */
+  savesEditions: boolean;
+}
+
 // The generator to the page
 
 /** The JSON in a live page's `#page-data` element. */
 export interface PageData {
+  /** Identifies this build of the book. It changes whenever any file does. */
+  edition: string;
   version: number;
   /** The page's path within the book, such as `07-consensus.html`. */
   page: string;
@@ -126,6 +164,8 @@ export interface SpaceTimeGroup {
 export interface StartMessage {
   type: "start";
   version?: number;
+  /** The engine refuses to start if this differs from its own edition. */
+  edition?: string;
   /** The text of the last `progress` message from an earlier engine. */
   progress?: string | null;
 }
@@ -173,7 +213,7 @@ export interface RunResult {
 
 export type EngineMessage =
   | { type: "loading"; loaded: number; total: number }
-  | { type: "ready"; version: number }
+  | { type: "ready"; version: number; edition?: string }
   /** One output as HTML. It isn't sanitized, so the page's content security policy must block scripts. */
   | { type: "output"; run: number; html: string; id?: string }
   | { type: "update"; id: string; html: string }

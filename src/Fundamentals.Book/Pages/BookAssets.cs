@@ -1,6 +1,4 @@
-using System.Security.Cryptography;
 using System.Text;
-using System.Text.Json;
 using Fundamentals.Charts;
 using Fundamentals.Notebooks.Documents;
 
@@ -18,7 +16,7 @@ internal static class BookAssets
     private const string Stylesheet = "book.css";
     private const string PlotlyFile = "plotly.min.js";
 
-    // Serves the book where there is no network; a browser lets it do so for the files beside and below it only.
+    // The service worker. It goes in the book's root, because it can only control its own folder and those below.
     private const string OfflineFile = "offline.js";
 
     private static readonly string[] Scripts = ["settings.js", "book.js", "page.js", "search.js", "charts.js"];
@@ -41,29 +39,12 @@ internal static class BookAssets
         AtomicFile.Write(Path.Combine(folder, PlotlyFile), Encoding.UTF8.GetBytes(PlotlyJs.Source));
         if (engine is null)
             return;
-        string[] kept = [BookPlan.IndexFile, .. plan.Pages.Select(page => page.File), .. files.Where(file => !file.StartsWith('.')).Select(file => $"assets/{file}")];
-        if (plan.Glossary is { } glossary)
-            kept = [.. kept, glossary.File];
-        var offline = ReadText(OfflineFile).Replace("{build}", BuildOf(engine)).Replace("{files}", JsonSerializer.Serialize(kept));
-        AtomicFile.Write(Path.Combine(plan.OutputFolder, OfflineFile), Encoding.UTF8.GetBytes(offline));
+        AtomicFile.Write(Path.Combine(plan.OutputFolder, OfflineFile), Read(OfflineFile));
         CopyEngine(engine, Path.Combine(plan.OutputFolder, EngineFolder));
     }
 
     /// <summary>Reads a text that stands inside pages.</summary>
     public static string ReadText(string name) => Encoding.UTF8.GetString(Read(name));
-
-    // A name that changes with any file of the engine.
-    private static string BuildOf(string engine)
-    {
-        using var hash = IncrementalHash.CreateHash(HashAlgorithmName.SHA256);
-        foreach (var file in Directory.EnumerateFiles(engine, "*", SearchOption.AllDirectories).Order(StringComparer.Ordinal))
-        {
-            hash.AppendData(Encoding.UTF8.GetBytes(Path.GetRelativePath(engine, file)));
-            hash.AppendData(File.ReadAllBytes(file));
-        }
-
-        return Convert.ToHexStringLower(hash.GetHashAndReset());
-    }
 
     // Anew, since the files of another build have other names.
     private static void CopyEngine(string from, string to)

@@ -21,6 +21,10 @@ internal sealed record PageData(int Version, string Page, IReadOnlyList<CellData
     private static readonly JsonSerializerOptions Json =
         new(JsonSerializerDefaults.Web) { DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingNull };
 
+    /// <summary>Gets the edition's ID. It's empty until <see cref="Pages.Edition"/> stamps the written page.</summary>
+    [JsonPropertyOrder(-1)]
+    public string Edition { get; } = string.Empty;
+
     /// <summary>Analyzes a notebook.</summary>
     public static PageData Of(PlannedPage page, NotebookDocument notebook)
     {

@@ -65,6 +65,7 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         await writer.WriteGlossaryAsync();
         writer.WriteSearchIndex();
         writer.WriteIndex(Summaries(plan, selection), failed);
+        Edition.Write(plan);
         foreach (var line in _warnings.Concat(_failures))
             await error.WriteLineAsync(TerminalText.Lines(line));
         await output.WriteLineAsync($"Open: {Open(plan.OutputFolder)}");

@@ -133,7 +133,7 @@ public sealed class LiveChapterTests(LiveEngine engine)
 
     private static async Task OfflineAsync(OpenPage open, Func<Task> afterAReload)
     {
-        await open.UntilAsync("async () => await caches.match(location.href) && await caches.match('/assets/editor.js') && await caches.match('/live/libraries.pack')");
+        await Assertions.Expect(open.Page.Locator("html")).ToHaveAttributeAsync("data-offline", "ready");
         await open.Page.Context.SetOfflineAsync(true);
         try
         {

@@ -167,32 +167,6 @@ public sealed class LivePageTests(LiveBook book) : IClassFixture<LiveBook>
         await Assertions.Expect(block.Locator("code")).ToContainTextAsync("// class Store");
     }
 
-    [Fact]
-    public async Task Page_OnceItHasRun_WorksWithoutANetwork()
-    {
-        var open = await book.OpenAsync();
-        await RunAsync(open, 1);
-        await open.UntilAsync("() => navigator.serviceWorker.controller !== null");
-        // Also what was never opened.
-        await open.UntilAsync("async () => await caches.match('index.html') && await caches.match('assets/charts.js')");
-
-        await open.Page.Context.SetOfflineAsync(true);
-        try
-        {
-            await open.Page.ReloadAsync();
-            await open.ReadyAsync();
-            await RunAsync(open, 2);
-            await Assertions.Expect(Output(open, 2)).ToHaveTextAsync("Cell 2: record Done;");
-            // The address that serve prints names no file.
-            await open.GoAsync(new Uri(new Uri(open.Page.Url), ".").AbsoluteUri);
-            Assert.NotEqual(0, await open.CountAsync("a[href='00-start-here.html']"));
-        }
-        finally
-        {
-            await open.Page.Context.SetOfflineAsync(false);
-        }
-    }
-
     [Theory]
     [InlineData(1280, ColorScheme.Light)]
     [InlineData(390, ColorScheme.Dark)]

@@ -1,6 +1,6 @@
 // The page's side of the worker that compiles and runs C#.
 import {
-  CONTRACT_VERSION,
+  CONTRACT_VERSION, EDITION_MISMATCH, scriptEdition,
   type EngineMessage, type PageMessage, type Queries, type RunMessage, type RunResult,
 } from "../contract";
 import type { Outputs } from "./outputs";
@@ -15,6 +15,8 @@ export interface EngineHost {
   saveProgress(text: string, before: string | null): void;
   /** Called before each start. */
   prepare(): Promise<void>;
+  /** Whether the server has moved on to another edition, which would explain a failed download. */
+  isOutdated(): Promise<boolean>;
   ready(): void;
 }
 
@@ -24,6 +26,7 @@ interface Pending {
 }
 
 const STARTUP = 0;
+const LOAD_FAILED = "It could not be loaded. Check your connection and reload the page.";
 
 export class Engine {
   /** Receives the download's progress, in bytes. */
@@ -85,13 +88,13 @@ export class Engine {
   #spawn(): void {
     const worker = this.#worker = new Worker(new URL("../live/worker.js", import.meta.url), { type: "module" });
     worker.addEventListener("error", (event) => {
-      if (worker === this.#worker) this.stop(new Error(event.message || "The engine could not be loaded."));
+      if (worker === this.#worker) void this.#fail(event.message || LOAD_FAILED);
     });
     worker.addEventListener("message", ({ data }: MessageEvent<EngineMessage>) => {
       if (worker === this.#worker) this.#receive(data);
     });
     this.#progress = this.#host.loadProgress();
-    this.#post({ type: "start", version: CONTRACT_VERSION, progress: this.#progress });
+    this.#post({ type: "start", version: CONTRACT_VERSION, edition: scriptEdition(), progress: this.#progress });
   }
 
   #post(message: PageMessage): void {
@@ -112,23 +115,29 @@ export class Engine {
   #receive(message: EngineMessage): void {
     switch (message.type) {
       case "loading": return this.onLoading(message.loaded, message.total);
-      case "ready": return this.#ready(message.version);
+      case "ready": return this.#ready(message.version, message.edition);
       case "output": return this.#outputs?.add(message.html, message.id);
       case "update": return this.#outputs?.update(message.id, message.html);
       case "clear": return this.#outputs?.clear();
       case "done": return this.#take(message.run)?.resolve(message);
       case "answer": return this.#take(message.id)?.resolve(message.output);
       case "refused": return this.#take(message.id)?.reject(new Error(message.message));
-      case "failed": return this.stop(new Error(message.message));
+      case "failed": return void this.#fail(message.message);
       case "progress":
         this.#host.saveProgress(message.text, this.#progress);
         this.#progress = message.text;
     }
   }
 
-  #ready(version: number): void {
-    if (version !== CONTRACT_VERSION) {
-      this.stop(new Error("This page and the engine come from different editions of the book. Reload the page."));
+  async #fail(message: string): Promise<void> {
+    const worker = this.#worker;
+    const isOutdated = this.#pending.has(STARTUP) && await this.#host.isOutdated();
+    if (worker === this.#worker) this.stop(new Error(isOutdated ? EDITION_MISMATCH : message));
+  }
+
+  #ready(version: number, edition: string | undefined): void {
+    if (version !== CONTRACT_VERSION || edition !== scriptEdition()) {
+      this.stop(new Error(EDITION_MISMATCH));
       return;
     }
     this.#take(STARTUP)?.resolve(undefined);

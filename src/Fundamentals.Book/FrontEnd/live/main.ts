@@ -3,21 +3,25 @@ import { addRunControls } from "./controls";
 import { Editors } from "./editors";
 import { Engine } from "./engine";
 import { Notebook, readPageData } from "./notebook";
-import { cacheBook, prepareOffline } from "./offline";
+import { Offline } from "./offline";
 import { Runner } from "./runner";
 import { loadProgress, restoreWork, saveProgress } from "./saving";
 import { markStaleOutputs } from "./staleness";
 
+const offline = new Offline(readPageData());
+offline.start();
+
 const engine = new Engine({
   loadProgress,
   saveProgress,
-  prepare: prepareOffline,
+  prepare: () => offline.pin(),
+  isOutdated: () => offline.isOutdated(),
   ready: () => {
     document.documentElement.dataset.live = "running";
-    cacheBook();
   },
 });
 const notebook = new Notebook(readPageData(), engine);
+offline.saveAfterFirstResult(notebook);
 const runner = new Runner(notebook);
 const editors = new Editors(notebook);
 

@@ -1,17 +1,95 @@
-/** Registers the service worker. It caches only what is downloaded after it has taken control. */
-export async function prepareOffline(): Promise<void> {
-  const { serviceWorker } = navigator;
-  if (!serviceWorker || serviceWorker.controller) return;
-  const controlled = new Promise((resolve) => serviceWorker.addEventListener("controllerchange", resolve));
-  try {
-    await serviceWorker.register(new URL("../offline.js", import.meta.url));
-    await Promise.race([controlled, new Promise((resolve) => setTimeout(resolve, 2000))]);
-  } catch {
-    // Private windows may not allow one. The book still works online.
+// The page's side of the service worker. The root element has data-offline="ready" once this edition is fully cached.
+import { CONTRACT_VERSION, type OfflineRequest, type OfflineStatus, type PageData, scriptEdition } from "../contract";
+import { showEditionNotice } from "./edition-notice";
+import type { Notebook } from "./notebook";
+
+// The query tells this worker apart from release 4e19bcd's, which would serve its old engine.
+const WORKER_URL = new URL("../offline.js?v=2", import.meta.url).href;
+const WORKER_TIMEOUT_MS = 20_000;
+
+export class Offline {
+  readonly #data: PageData;
+
+  constructor(data: PageData) {
+    this.#data = data;
+  }
+
+  /** Ties this tab to its edition, and watches for newer ones. Throws if the page has another edition's scripts. */
+  start(): void {
+    navigator.serviceWorker?.addEventListener("message", ({ data, source }) => {
+      // On a first visit, the worker of a book in a parent folder may still control this page.
+      if ((source as ServiceWorker | null)?.scriptURL === WORKER_URL) this.#show(data as OfflineStatus);
+    });
+    void this.pin();
+    if (this.#data.version !== CONTRACT_VERSION || this.#data.edition !== scriptEdition()) {
+      delete document.documentElement.dataset.live;
+      showEditionNotice("The book was updated while this page was loading. Reload it to run cells.");
+      throw new Error("This page and its scripts come from different editions of the book.");
+    }
+    // A page that comes back from the back/forward cache may have lost its pin.
+    const refresh = (): void => {
+      if (!document.hidden) void this.pin().then(() => this.isOutdated());
+    };
+    document.addEventListener("visibilitychange", refresh);
+    window.addEventListener("online", refresh);
+  }
+
+  /** Resolves once downloads go through the service worker, so that it caches the engine as it loads. */
+  async pin(): Promise<void> {
+    await this.#ask({ type: "pin", edition: this.#data.edition });
+  }
+
+  async isOutdated(): Promise<boolean> {
+    const latest = (await this.#ask({ type: "check" }))?.latest;
+    return latest !== undefined && latest !== this.#data.edition;
+  }
+
+  /** Caches the rest of the book after the first result that the reader asked for, so that it doesn't delay that. */
+  saveAfterFirstResult(notebook: Notebook): void {
+    let isRequested = false;
+    notebook.on("result", (cell) => {
+      if (isRequested || !cell.isQueued) return;
+      isRequested = true;
+      void this.#ask({ type: "save" });
+    });
+  }
+
+  async #ask(request: OfflineRequest): Promise<OfflineStatus | null> {
+    const timeout = new Promise<null>((resolve) => setTimeout(resolve, WORKER_TIMEOUT_MS, null));
+    // Private windows and plain HTTP may not allow a service worker. The book still works online.
+    const status = await Promise.race([send(request).catch(() => null), timeout]);
+    if (status) this.#show(status);
+    return status;
+  }
+
+  #show({ latest, saved, savesEditions }: OfflineStatus): void {
+    const { edition } = this.#data;
+    if (saved === edition) document.documentElement.dataset.offline = "ready";
+    else delete document.documentElement.dataset.offline;
+    if (latest !== undefined && latest !== edition && (latest === saved || !savesEditions)) {
+      showEditionNotice("A newer edition of this book is ready.");
+    }
   }
 }
 
-/** Caches the rest of the book. Call it once the engine is ready, so that the downloads don't compete. */
-export function cacheBook(): void {
-  navigator.serviceWorker?.controller?.postMessage("keep");
+async function send(request: OfflineRequest): Promise<OfflineStatus | null> {
+  const worker = await activeWorker();
+  const { port1, port2 } = new MessageChannel();
+  worker.postMessage(request, [port2]);
+  return new Promise((resolve) => { port1.onmessage = ({ data }) => resolve(data as OfflineStatus | null); });
+}
+
+async function activeWorker(): Promise<ServiceWorker> {
+  const { controller } = navigator.serviceWorker;
+  const worker = controller?.scriptURL === WORKER_URL ? controller : await register();
+  while (worker.state !== "activated") {
+    if (worker.state === "redundant") throw new Error("The service worker was not installed.");
+    await new Promise((resolve) => worker.addEventListener("statechange", resolve, { once: true }));
+  }
+  return worker;
+}
+
+async function register(): Promise<ServiceWorker> {
+  const { installing, waiting, active } = await navigator.serviceWorker.register(WORKER_URL);
+  return installing ?? waiting ?? active!;
 }

@@ -1,6 +1,6 @@
 // Hosts one C# session and speaks the contract for it. The page stops a cell by terminating this worker.
 import {
-  CONTRACT_VERSION,
+  CONTRACT_VERSION, EDITION_MISMATCH, scriptEdition,
   type EngineMessage, type PageMessage, type Queries, type QueryMessage, type RunMessage,
 } from "../contract";
 import { dotnet } from "./_framework/dotnet.js";
@@ -50,7 +50,7 @@ async function start(progress: string | null): Promise<Session> {
   // Output IDs start with this name, so that they differ from those of an earlier session on the same page.
   await Engine.StartAsync(libraries, `live-${Date.now().toString(36)}`, progress);
   files.clear();
-  send({ type: "ready", version: CONTRACT_VERSION });
+  send({ type: "ready", version: CONTRACT_VERSION, edition: scriptEdition() });
   return Engine;
 }
 
@@ -71,6 +71,8 @@ function answer(engine: Session, { id, name, input }: QueryMessage): void {
 }
 
 async function handle(message: PageMessage): Promise<void> {
+  // Checked here as well as in the page, to skip the download and because pages from release 4e19bcd don't check.
+  if (message.type === "start" && message.edition !== scriptEdition()) throw new Error(EDITION_MISMATCH);
   const engine = await (session ??= start(message.type === "start" ? message.progress ?? null : null));
   if (message.type === "run") await runCell(engine, message);
   if (message.type === "query") answer(engine, message);

@@ -7,7 +7,7 @@ type Bytes = Uint8Array<ArrayBuffer>;
 export async function downloadLibraries(
   onProgress: (loaded: number, total: number) => void,
 ): Promise<Map<string, Bytes>> {
-  const response = await fetch(new URL("libraries.pack", import.meta.url));
+  const response = await fetch(new URL("libraries.pack", import.meta.url), { cache: "no-cache" });
   if (!response.ok || !response.body) throw new Error(`${response.url}: ${response.status} ${response.statusText}`);
   const total = Number(response.headers.get("Content-Length"));
   let loaded = 0;

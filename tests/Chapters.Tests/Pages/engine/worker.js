@@ -18,7 +18,7 @@ function analyze(code) {
 self.addEventListener("message", ({ data: { type, run, name, code, id, input } }) => {
   if (type === "start") {
     for (const loaded of [0, 6e6, 12e6]) self.postMessage({ type: "loading", loaded, total: 12e6 });
-    self.postMessage({ type: "ready", version: 1 });
+    self.postMessage({ type: "ready", version: 1, edition: globalThis.bookEdition });
     return;
   }
   if (type === "query") {
