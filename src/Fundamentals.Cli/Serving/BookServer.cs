@@ -7,8 +7,6 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.StaticFiles;
 using Microsoft.Extensions.DependencyInjection;
-using Microsoft.Extensions.FileProviders;
-using Microsoft.Extensions.FileProviders.Physical;
 using Microsoft.Extensions.Hosting;
 
 namespace Fundamentals.Cli.Serving;
@@ -75,7 +73,7 @@ internal sealed class BookServer : IAsyncDisposable
     /// <param name="cancellationToken">Ends the returned task, without an exception.</param>
     public async Task ServeAsync(string folder, CancellationToken cancellationToken)
     {
-        using var files = new PhysicalFileProvider(folder, ExclusionFilters.None);
+        using var files = new BookFiles(folder);
         var pipeline = ((IApplicationBuilder)_app).New();
         pipeline.UseDefaultFiles(
             new DefaultFilesOptions { FileProvider = files, DefaultFileNames = [BookPlan.IndexFile] });
@@ -109,7 +107,7 @@ internal sealed class BookServer : IAsyncDisposable
         var headers = response.Context.Response.Headers;
         headers.CacheControl = "no-cache";
         headers.XContentTypeOptions = "nosniff";
-        if (response.File.Name == BookAssets.EngineFile)
+        if (Path.GetFileName(response.Context.Request.Path.Value) == BookAssets.EngineFile)
             headers.ContentSecurityPolicy = EnginePolicy;
     }
 

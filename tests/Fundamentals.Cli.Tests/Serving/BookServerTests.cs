@@ -71,6 +71,19 @@ public sealed class BookServerTests : IAsyncLifetime
     }
 
     [Fact]
+    public async Task Serve_ASymbolicLink_SendsItsWholeTarget()
+    {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating a link needs privileges.");
+        _folder.Write("book/a", "longer than the link");
+        File.CreateSymbolicLink(_folder["book/link.html"], "a");
+
+        var content = await _client.GetStringAsync(
+            new Uri($"{_server.Address}link.html"), TestContext.Current.CancellationToken);
+
+        Assert.Equal("longer than the link", content);
+    }
+
+    [Fact]
     public async Task Serve_ThroughAForwardedPort_Responds()
     {
         using var request = new HttpRequestMessage(HttpMethod.Get, _server.Address);
