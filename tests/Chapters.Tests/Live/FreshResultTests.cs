@@ -1,7 +1,6 @@
 using Chapters.Tests.Pages;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Session;
-using Microsoft.Playwright;
 using Assertions = Microsoft.Playwright.Assertions;
 
 namespace Chapters.Tests.Live;
