@@ -51,6 +51,9 @@ switch (args)
     case ["live", var chromium, .. var notebooks]:
         await LiveCosts.PrintAsync(chromium, notebooks);
         return;
+    case ["editor", var chromium, var notebook]:
+        await EditorCosts.PrintAsync(chromium, notebook);
+        return;
     case ["simpy", var python, .. var scripts]:
         Comparison.Print(python, scripts);
         return;

@@ -1,4 +1,5 @@
 using Fundamentals.Notebooks.Dependencies;
+using Fundamentals.Notebooks.Language.Editing;
 using Fundamentals.Notebooks.Session;
 
 namespace Fundamentals.Browser;
@@ -27,6 +28,9 @@ internal sealed class BrowserSession
     private BrowserSession(ScriptChain chain, CellSteps steps, OutputMessages messages, string? progress) =>
         (_chain, _stack, _steps, _messages, _progress) = (chain, new CellStack(chain), steps, messages, progress);
 
+    /// <summary>Gets the language features, which share the session's libraries but none of its cells.</summary>
+    public required Lazy<CellEditor> Editor { get; init; }
+
     /// <summary>Starts one.</summary>
     /// <param name="libraries">The files of all libraries that were loaded.</param>
     /// <param name="name">What the ids of its outputs begin with.</param>
@@ -46,7 +50,10 @@ internal sealed class BrowserSession
         var references = new LoadedLibraries(libraries, Folder);
         var chain = new ScriptChain(references, new CellSourceResolver(Folder), new SessionLoadContext());
         await chain.Compile(new CellPart("preamble", CellSteps.Preamble + "\n_ = 0;")).Single().RunAsync();
-        return new BrowserSession(chain, new CellSteps(chain, references.FullPath), new OutputMessages(name), progress);
+        return new BrowserSession(chain, new CellSteps(chain, references.FullPath), new OutputMessages(name), progress)
+        {
+            Editor = new(() => new CellEditor(references, chain.Options(scriptClassName: null))),
+        };
     }
 
     /// <summary>Runs a cell. Never throws for what the cell does wrong.</summary>

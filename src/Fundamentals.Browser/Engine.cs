@@ -35,7 +35,7 @@ internal static partial class Engine
     /// <param name="input">Its details, as JSON.</param>
     /// <returns>The answer, as JSON.</returns>
     [JSExport]
-    public static string Query(string name, string input) => Queries.Answer(name, input);
+    public static string Query(string name, string input) => Queries.Answer(name, input, Session!.Editor);
 
     [JSImport("output", "worker")]
     internal static partial void Output(int run, string html, string? id);

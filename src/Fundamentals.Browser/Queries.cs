@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using Fundamentals.Notebooks.Dependencies;
+using Fundamentals.Notebooks.Language.Editing;
 
 namespace Fundamentals.Browser;
 
@@ -9,18 +10,36 @@ internal static class Queries
 {
     /// <summary>Answers one. Both the input and the result are JSON.</summary>
     /// <exception cref="ArgumentException">There is no query with this name.</exception>
-    public static string Answer(string name, string input)
+    public static string Answer(string name, string input, Lazy<CellEditor> editor)
     {
         using var document = JsonDocument.Parse(input);
-        var code = document.RootElement.GetProperty("code").GetString()!;
+        var query = document.RootElement;
+        var json = ContractJson.Default;
         return name switch
         {
-            "analyze" => JsonSerializer.Serialize(CellAnalyzer.Analyze(code), ContractJson.Default.CellAnalysis),
+            "analyze" => JsonSerializer.Serialize(CellAnalyzer.Analyze(Code()), json.CellAnalysis),
+            "prepare" => editor.Value.Prepare(Above()) ? "true" : "false",
+            "diagnose" => JsonSerializer.Serialize(
+                editor.Value.Diagnose(Above(), Code()), json.IReadOnlyListEditorDiagnostic),
+            "complete" => JsonSerializer.Serialize(
+                editor.Value.Complete(Above(), Code(), Position())!, json.Suggestions),
+            "hover" => JsonSerializer.Serialize(
+                editor.Value.Hover(Above(), Code(), Position())!, json.HoverHelp),
+            "signatures" => JsonSerializer.Serialize(
+                editor.Value.Signatures(Above(), Code(), Position())!, json.SignatureHelp),
             _ => throw new ArgumentException($"The engine has no query named {name}.", nameof(name)),
         };
+
+        string Code() => query.GetProperty("code").GetString()!;
+        int Position() => query.GetProperty("position").GetInt32();
+        string[] Above() => [.. query.GetProperty("above").EnumerateArray().Select(cell => cell.GetString()!)];
     }
 }
 
 [JsonSourceGenerationOptions(JsonSerializerDefaults.Web)]
 [JsonSerializable(typeof(CellAnalysis))]
+[JsonSerializable(typeof(IReadOnlyList<EditorDiagnostic>))]
+[JsonSerializable(typeof(Suggestions))]
+[JsonSerializable(typeof(HoverHelp))]
+[JsonSerializable(typeof(SignatureHelp))]
 internal sealed partial class ContractJson : JsonSerializerContext;

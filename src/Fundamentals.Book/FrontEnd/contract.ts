@@ -189,6 +189,63 @@ export interface RunMessage {
 /** Questions that the engine answers without running anything, by name. */
 export interface Queries {
   analyze: { input: { code: string }; output: CellSymbols };
+  /** Compiles one more of the cells above, and says whether that was the last. The queries below compile them all. */
+  prepare: { input: { above: string[] }; output: boolean };
+  diagnose: { input: CellContext; output: CellDiagnostic[] };
+  complete: { input: CaretContext; output: Suggestions | null };
+  hover: { input: CaretContext; output: HoverHelp | null };
+  signatures: { input: CaretContext; output: SignatureHelp | null };
+}
+
+/** A cell's code and the current code of every cell above it, whether or not they have run. */
+export interface CellContext {
+  above: string[];
+  code: string;
+}
+
+export interface CaretContext extends CellContext {
+  /** An index into `code`, as are `from` and `to` in the answers. */
+  position: number;
+}
+
+export interface CellDiagnostic {
+  from: number;
+  to: number;
+  severity: "error" | "warning";
+  /** Such as CS0103. Empty for a problem with a directive. */
+  id: string;
+  message: string;
+}
+
+/** Candidates for the word that starts at `from`. If it has a first letter, only those that start with it. */
+export interface Suggestions {
+  from: number;
+  items: {
+    label: string;
+    kind: "variable" | "parameter" | "constant" | "property" | "method" | "type" | "namespace" | "keyword";
+  }[];
+}
+
+export interface HoverHelp {
+  from: number;
+  to: number;
+  symbol: SymbolHelp;
+}
+
+export interface SignatureHelp {
+  /** The call's opening parenthesis. */
+  from: number;
+  /** Best match first. */
+  overloads: SymbolHelp[];
+}
+
+export interface SymbolHelp {
+  signature: string;
+  /** Its own documentation ID, then those that it inherits from. The worker looks them up to fill in the summaries. */
+  documentationIds: string[];
+  summary: string | null;
+  /** The parameter whose argument is being typed, and where it is in `signature`. */
+  parameter: { name: string; from: number; to: number; summary?: string } | null;
 }
 
 export interface QueryMessage<Name extends keyof Queries = keyof Queries> {

@@ -50,19 +50,39 @@ internal sealed class EnclosingCall
         }
     }
 
+    /// <summary>Gets the position of the opening parenthesis or bracket.</summary>
+    public int Start => _list.SpanStart;
+
+    private int ArgumentIndex =>
+        _list.ChildTokens().Count(token => token.IsKind(SyntaxKind.CommaToken) && token.Span.End <= _position);
+
+    private string? ArgumentName =>
+        (_list.ChildNodes().ElementAtOrDefault(ArgumentIndex) as ArgumentSyntax)?.NameColon?.Name.Identifier.ValueText;
+
+    /// <summary>Lists the overloads, best match first.</summary>
+    public IReadOnlyList<ISymbol> RankOverloads()
+    {
+        var chosen = _model.GetSymbolInfo(_list.Parent!).Symbol;
+        return [.. Overloads(_model, _list.Parent!)
+            .OrderByDescending(overload => SymbolEqualityComparer.Default.Equals(overload, chosen))
+            .ThenBy(overload => Next(overload) is null && (ArgumentIndex > 0 || ArgumentName is not null))
+            .ThenBy(overload => Parameters(overload).Length < _list.ChildNodes().Count())
+            .ThenBy(overload => Parameters(overload).Length)];
+    }
+
+    /// <summary>Finds the parameter of an overload that the argument being typed is for.</summary>
+    public IParameterSymbol? Next(ISymbol overload)
+    {
+        var parameters = Parameters(overload);
+        return ArgumentName is { } name ? parameters.FirstOrDefault(parameter => parameter.Name == name)
+            : ArgumentIndex < parameters.Length ? parameters[ArgumentIndex]
+            : parameters is [.., { IsParams: true } rest] ? rest : null;
+    }
+
     /// <summary>Describes the overloads, the one that fits best first; null if there are none.</summary>
     public string? Describe()
     {
-        var arguments = _list.ChildNodes().ToList();
-        var index = _list.ChildTokens().Count(token => token.IsKind(SyntaxKind.CommaToken) && token.Span.End <= _position);
-        var name = (arguments.ElementAtOrDefault(index) as ArgumentSyntax)?.NameColon?.Name.Identifier.ValueText;
-        var chosen = _model.GetSymbolInfo(_list.Parent!).Symbol;
-        var overloads = Overloads(_model, _list.Parent!)
-            .OrderByDescending(overload => SymbolEqualityComparer.Default.Equals(overload, chosen))
-            .ThenBy(overload => Next(overload) is null && (index > 0 || name is not null))
-            .ThenBy(overload => Parameters(overload).Length < arguments.Count)
-            .ThenBy(overload => Parameters(overload).Length)
-            .ToList();
+        var overloads = RankOverloads();
         if (overloads.Count == 0)
             return null;
         List<string> lines = [Signature(overloads[0])];
@@ -77,14 +97,6 @@ internal sealed class EnclosingCall
         if (overloads.Count > MaxOverloads)
             lines.Add($"… and {overloads.Count - MaxOverloads} more");
         return string.Join('\n', lines);
-
-        IParameterSymbol? Next(ISymbol overload)
-        {
-            var parameters = Parameters(overload);
-            return name is not null ? parameters.FirstOrDefault(parameter => parameter.Name == name)
-                : index < parameters.Length ? parameters[index]
-                : parameters is [.., { IsParams: true } rest] ? rest : null;
-        }
     }
 
     /// <summary>Finds the overloads that something could mean: a call, or the name of a method.</summary>

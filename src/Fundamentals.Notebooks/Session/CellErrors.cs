@@ -90,7 +90,7 @@ internal static partial class CellErrors
         lines.Add("    " + BlankLike(error.Text[..Math.Min(error.Column, error.Text.Length)]) + Red + new string('^', error.Width) + Plain);
     }
 
-    private static string MessageOf(CellDiagnostic error) => error.Message + error.Id switch
+    internal static string MessageOf(CellDiagnostic error) => error.Message + error.Id switch
     {
         "CS0006" => ". Paths are relative to the notebook. If a project makes this file, build it first.",
         _ => "",

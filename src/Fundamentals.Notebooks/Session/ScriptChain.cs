@@ -26,11 +26,11 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
     private const string AssemblyPrefix = "Cells-";
 
     // Each link of a chain of extension properties takes a step.
-    private const int MaxSteps = 32;
+    internal const int MaxSteps = 32;
 
     // Versions of references, which the learner did not choose; and what is normal in a cell that is being written: a
     // variable not used yet, an async function without await.
-    private static readonly HashSet<string> Unimportant = new(StringComparer.Ordinal) { "CS1701", "CS1702", "CS1705", "CS0168", "CS0219", "CS0169", "CS0649", "CS0414", "CS1998", "CS8321", "CS9113" };
+    internal static readonly HashSet<string> Unimportant = new(StringComparer.Ordinal) { "CS1701", "CS1702", "CS1705", "CS0168", "CS0219", "CS0169", "CS0649", "CS0414", "CS1998", "CS8321", "CS9113" };
 
     // Slot 0 is for a host object, which these scripts do not have; each submission then takes the next one.
     private object?[] _submissions = new object?[64];
@@ -66,7 +66,7 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
     public IEnumerable<CompiledPart> Compile(CellPart part, CancellationToken cancellationToken = default)
     {
         var dialect = new Dialect(_dialect);
-        foreach (var (code, edits) in dialect.Rewrite(part.Code, name => CheckIsFree(name, part)))
+        foreach (var (code, edits) in dialect.Rewrite(part.Code, name => CheckIsFree(name, part, _last)))
         {
             var compiled = Compile(part with { Code = code }, new Origin(part, [edits]), dialect, cancellationToken);
             // What does not compile declares nothing.
@@ -89,10 +89,10 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
     }
 
     // A namespace of a cell is a class, and hides what it does not hold.
-    private void CheckIsFree(NameSyntax name, CellPart part)
+    internal static void CheckIsFree(NameSyntax name, CellPart part, Compilation? last)
     {
         var root = name.GetFirstToken();
-        if (_last?.GlobalNamespace.GetNamespaceMembers().Any(space => space.Name == root.ValueText) != true)
+        if (last?.GlobalNamespace.GetNamespaceMembers().Any(space => space.Name == root.ValueText) != true)
             return;
         var place = root.GetLocation().GetLineSpan().StartLinePosition;
         throw new CellCompilationException([new CellDiagnostic(
@@ -100,7 +100,7 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
             part.Path, place.Line, place.Character, root.Text.Length, name.SyntaxTree.GetText().Lines[place.Line].ToString())]);
     }
 
-    private void CheckReferences(SyntaxTree tree, CellPart part)
+    internal static void CheckReferences(SyntaxTree tree, CellPart part, SessionReferences references)
     {
         foreach (var directive in tree.GetCompilationUnitRoot().GetReferenceDirectives())
         {
@@ -112,7 +112,7 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
     private CompiledPart Compile(CellPart part, Origin origin, Dialect dialect, CancellationToken cancellationToken)
     {
         var plain = Parse(part.Code, part.Path);
-        CheckReferences(plain, part);
+        CheckReferences(plain, part, references);
         var number = _compiled + 1;
         var model = new Lazy<SemanticModel>(() => Compilation(number, plain, References(part)).GetSemanticModel(plain));
         if (part.DisplaysDiscarded && DiscardedResults.Display(plain.GetCompilationUnitRoot(cancellationToken), model) is { } shown)
@@ -252,7 +252,7 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
         return _last is null ? alone : alone.WithScriptCompilationInfo(alone.ScriptCompilationInfo!.WithPreviousScriptCompilation(_last));
     }
 
-    private static SyntaxTree Parse(string code, string path) =>
+    internal static SyntaxTree Parse(string code, string path) =>
         CSharpSyntaxTree.ParseText(SourceText.From(code, Encoding.UTF8), CellSyntax.Script, path);
 
     // The value of a script is what it returns, or its last expression without a semicolon, unless that is void. A void one

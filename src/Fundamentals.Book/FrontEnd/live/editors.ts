@@ -1,15 +1,19 @@
 // Opens an editor in a cell when the reader asks for one, and keeps it in step with the cell's code.
-import type { EditorView } from "@codemirror/view";
 import { required } from "../dom";
+import type { CellEditor } from "../editor/main";
 import type { LiveCell } from "./cell";
+import { createScheduler, languageOf } from "./language";
 import type { Notebook } from "./notebook";
+import type { QueryScheduler } from "./query-scheduler";
 
 export class Editors {
   readonly #notebook: Notebook;
-  readonly #views = new Map<LiveCell, EditorView>();
+  readonly #scheduler: QueryScheduler;
+  readonly #editors = new Map<LiveCell, CellEditor>();
 
   constructor(notebook: Notebook) {
     this.#notebook = notebook;
+    this.#scheduler = createScheduler(notebook);
     notebook.forEachCell((cell) => this.#listen(cell));
     notebook.on("edit", (cell) => this.#follow(cell));
     notebook.on("remove", (cell) => this.#close(cell));
@@ -18,27 +22,28 @@ export class Editors {
   /** Opens the cell's editor, with the cursor `at` characters from the start, and optionally focuses it. */
   async open(cell: LiveCell, { at = 0, focus = false } = {}): Promise<void> {
     cell.codeBlock.closest("details")?.setAttribute("open", "");
-    const { open } = await import("../editor/main");
-    const view = this.#views.get(cell) ?? open({
+    const { CellEditor } = await import("../editor/main");
+    const editor = this.#editors.get(cell) ?? new CellEditor({
       parent: cell.codeBlock, text: cell.code, at, label: `Code of ${cell.name}`, kinds: highlightedNames(),
+      language: languageOf(cell, this.#notebook, this.#scheduler),
       changed: (code) => this.#notebook.setCode(cell, code),
     });
-    this.#views.set(cell, view);
+    this.#editors.set(cell, editor);
     cell.codeBlock.classList.add("open");
-    if (focus) view.focus();
+    if (focus) editor.focus();
   }
 
   #close(cell: LiveCell): void {
-    this.#views.get(cell)?.destroy();
-    this.#views.delete(cell);
+    this.#editors.get(cell)?.destroy();
+    this.#editors.delete(cell);
     cell.codeBlock.classList.remove("open");
   }
 
-  // As an ordinary change, so that Ctrl+Z brings back what was there.
   #follow(cell: LiveCell): void {
-    const view = this.#views.get(cell);
-    if (!view || view.state.doc.toString() === cell.code) return;
-    view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: cell.code } });
+    this.#editors.get(cell)?.setText(cell.code);
+    // The edit may have fixed errors in the cells below. Each is checked again when it gets the focus.
+    const { cells } = this.#notebook;
+    for (const below of cells.slice(cells.indexOf(cell) + 1)) this.#editors.get(below)?.clearDiagnostics();
   }
 
   #listen(cell: LiveCell): void {
@@ -48,6 +53,10 @@ export class Editors {
       this.#notebook.setCode(cell, cell.original);
       cell.editButton.focus();
     });
+    // The editor never sees the shortcuts for Run, and its popups would cover the output.
+    cell.root.addEventListener("keydown", ({ key, ctrlKey, metaKey, shiftKey }) => {
+      if (key === "Enter" && (ctrlKey || metaKey || shiftKey)) this.#editors.get(cell)?.closePopups();
+    }, { capture: true });
     required(cell.codeBlock, "pre").addEventListener("click", (event) => {
       // Selecting text isn't a click, and scrolling with a finger shouldn't bring up a keyboard.
       if (getSelection()?.toString() || matchMedia("(pointer: coarse)").matches) return;

@@ -4,6 +4,7 @@ import {
   type EngineMessage, type PageMessage, type Queries, type QueryMessage, type RunMessage,
 } from "../contract";
 import { dotnet } from "./_framework/dotnet.js";
+import { Documentation, downloadDocumentation, symbolsIn } from "./documentation";
 import { downloadLibraries } from "./libraries";
 import { startSqlite } from "./Sqlite/connections.js";
 
@@ -14,6 +15,7 @@ interface Session {
   Query(name: string, inputJson: string): string;
 }
 
+const documentation = new Documentation(downloadDocumentation);
 let session: Promise<Session> | undefined;
 let queue = Promise.resolve();
 /** What the running cell has reported about itself. */
@@ -61,9 +63,10 @@ async function runCell(engine: Session, { run, name, code, keep, usings, watch }
   send({ type: "done", run, ok, ...report, milliseconds: performance.now() - started });
 }
 
-function answer(engine: Session, { id, name, input }: QueryMessage): void {
+async function answer(engine: Session, { id, name, input }: QueryMessage): Promise<void> {
   try {
     const output = JSON.parse(engine.Query(name, JSON.stringify(input))) as Queries[typeof name]["output"];
+    await documentation.fillIn(symbolsIn(name, output));
     send({ type: "answer", id, output });
   } catch (error) {
     send({ type: "refused", id, message: messageOf(error) });
@@ -75,7 +78,8 @@ async function handle(message: PageMessage): Promise<void> {
   if (message.type === "start" && message.edition !== scriptEdition()) throw new Error(EDITION_MISMATCH);
   const engine = await (session ??= start(message.type === "start" ? message.progress ?? null : null));
   if (message.type === "run") await runCell(engine, message);
-  if (message.type === "query") answer(engine, message);
+  // Not awaited, so that a cell never waits for the documentation to download.
+  if (message.type === "query") void answer(engine, message);
 }
 
 self.addEventListener("message", ({ data }: MessageEvent<PageMessage>) => {

@@ -1,0 +1,96 @@
+// A cell's editor. The page loads this bundle when the reader first starts editing.
+import { closeBrackets, closeBracketsKeymap, closeCompletion } from "@codemirror/autocomplete";
+import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
+import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language";
+import { EditorState, type Extension, Prec } from "@codemirror/state";
+import { closeHoverTooltips, EditorView, keymap, lineNumbers, tooltips } from "@codemirror/view";
+import { completion } from "./completion";
+import { clearDiagnostics, diagnostics } from "./diagnostics";
+import { highlighting } from "./highlighting";
+import { hoverDocs } from "./hover";
+import type { Language } from "./language";
+import { closeSignatureHelp, signatureHelp } from "./signatures";
+
+const KEYBOARD_HELP = "Control+Enter runs the cell. Control+Space suggests names, Control+I describes the name at the "
+  + "cursor, and F8 goes to the next error. Tab indents. To leave the editor, press Escape, then Tab.";
+/** How long after Escape a Tab leaves the editor. The same as CodeMirror's default. */
+const LEAVE_MS = 2000;
+const POPUP_MARGIN_PX = 6;
+
+export interface EditorOptions {
+  parent: Element;
+  text: string;
+  /** The cursor's initial position, in characters from the start. */
+  at: number;
+  /** What a screen reader calls the editor. */
+  label: string;
+  /** Names that the page has highlighted, each as "typeName" or "method". */
+  kinds: Map<string, string>;
+  language: Language;
+  changed: (text: string) => void;
+}
+
+export class CellEditor {
+  readonly #view: EditorView;
+
+  constructor({ parent, text, at, label, kinds, language, changed }: EditorOptions) {
+    this.#view = new EditorView({
+      parent,
+      doc: text,
+      selection: { anchor: Math.min(at, text.length) },
+      extensions: [
+        Prec.highest(keymap.of([{ key: "Escape", run: () => this.#escape() }])),
+        completion(language), signatureHelp(language), hoverDocs(language), diagnostics(language),
+        highlighting(kinds), textEditing(), tooltips({ tooltipSpace }),
+        EditorView.contentAttributes.of({
+          "aria-label": label, "aria-description": KEYBOARD_HELP, spellcheck: "false", tabindex: "0",
+        }),
+        EditorView.updateListener.of(({ docChanged, state }) => { if (docChanged) changed(state.doc.toString()); }),
+      ],
+    });
+  }
+
+  /** Replaces the text as an ordinary change, so that Ctrl+Z brings back what was there. */
+  setText(text: string): void {
+    const { doc } = this.#view.state;
+    if (doc.toString() !== text) this.#view.dispatch({ changes: { from: 0, to: doc.length, insert: text } });
+  }
+
+  focus(): void {
+    this.#view.focus();
+  }
+
+  closePopups(): void {
+    closeCompletion(this.#view);
+    closeSignatureHelp(this.#view);
+    this.#view.dispatch({ effects: closeHoverTooltips });
+  }
+
+  clearDiagnostics(): void {
+    clearDiagnostics(this.#view);
+  }
+
+  destroy(): void {
+    this.#view.destroy();
+  }
+
+  // One Escape does both, so that the way out of the editor doesn't depend on what is open.
+  #escape(): boolean {
+    this.closePopups();
+    this.#view.setTabFocusMode(LEAVE_MS);
+    return false;
+  }
+}
+
+function textEditing(): Extension {
+  return [
+    lineNumbers(), history(), closeBrackets(), bracketMatching(), indentOnInput(),
+    indentUnit.of("    "), EditorState.tabSize.of(4),
+    keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, indentWithTab]),
+  ];
+}
+
+function tooltipSpace(): { top: number; left: number; bottom: number; right: number } {
+  const { clientWidth, clientHeight } = document.documentElement;
+  return { top: 0, left: POPUP_MARGIN_PX, bottom: clientHeight, right: clientWidth - POPUP_MARGIN_PX };
+}

@@ -1,0 +1,34 @@
+namespace Fundamentals.Notebooks.Language.Editing;
+
+// These mirror the types in the book's contract.ts. Positions are UTF-16 offsets into the cell's code.
+
+/// <summary>An error or warning to underline.</summary>
+/// <param name="From">Where it starts.</param>
+/// <param name="To">Where it ends, exclusive. It equals <paramref name="From"/> at the end of a line.</param>
+/// <param name="Severity"><c>error</c> or <c>warning</c>.</param>
+/// <param name="Id">The compiler's ID, such as CS0103, or empty for a problem with a directive.</param>
+/// <param name="Message">What a run would report.</param>
+internal sealed record EditorDiagnostic(int From, int To, string Severity, string Id, string Message);
+
+/// <summary>The candidates for the word that starts at <paramref name="From"/>.</summary>
+internal sealed record Suggestions(int From, IReadOnlyList<Suggestion> Items);
+
+/// <summary>A completion candidate.</summary>
+internal sealed record Suggestion(string Label, string Kind);
+
+/// <summary>A description of a symbol.</summary>
+/// <param name="Signature">Its declaration, without namespaces.</param>
+/// <param name="DocumentationIds">Where to look for its documentation: its own ID, then those it inherits from.</param>
+/// <param name="Summary">Its doc comment, if a cell declares it.</param>
+/// <param name="Parameter">The parameter whose argument is being typed.</param>
+internal sealed record SymbolHelp(
+    string Signature, IReadOnlyList<string> DocumentationIds, string? Summary, ParameterHelp? Parameter);
+
+/// <summary>A parameter, and where it is in the signature.</summary>
+internal sealed record ParameterHelp(string Name, int From, int To);
+
+/// <summary>The symbol that the word from <paramref name="From"/> to <paramref name="To"/> refers to.</summary>
+internal sealed record HoverHelp(int From, int To, SymbolHelp Symbol);
+
+/// <summary>The overloads of the call whose arguments start at <paramref name="From"/>, best match first.</summary>
+internal sealed record SignatureHelp(int From, IReadOnlyList<SymbolHelp> Overloads);

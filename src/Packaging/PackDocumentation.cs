@@ -1,0 +1,99 @@
+using System;
+using System.Collections.Generic;
+using System.IO;
+using System.IO.Compression;
+using System.Linq;
+using System.Text;
+using System.Text.RegularExpressions;
+using System.Xml.Linq;
+using Microsoft.Build.Framework;
+
+/// <summary>
+/// Converts XML documentation to the gzipped JSON that the live book's editor shows, because the browser engine has no
+/// XML library. The book's workers/documentation.ts describes the format.
+/// </summary>
+public sealed class PackDocumentation : Microsoft.Build.Utilities.Task
+{
+    private const int FormatVersion = 1;
+
+    // SmallestSize, which .NET Standard doesn't name.
+    private const CompressionLevel Smallest = (CompressionLevel)3;
+
+    /// <summary>The assemblies that the project compiles against. Their documentation is next to them.</summary>
+    [Required]
+    public string[] References { get; set; }
+
+    /// <summary>The names of the assemblies to include.</summary>
+    [Required]
+    public string[] Libraries { get; set; }
+
+    /// <summary>Namespaces and types to leave out.</summary>
+    [Required]
+    public string[] ExcludedPrefixes { get; set; }
+
+    [Required]
+    public string Pack { get; set; }
+
+    public override bool Execute()
+    {
+        var byId = Libraries.SelectMany(MembersOf).ToLookup(member => (string)member.Attribute("name"));
+        var entries = new SortedDictionary<string, string>(StringComparer.Ordinal);
+        foreach (var id in byId.Select(group => group.Key).Where(IsIncluded))
+        {
+            // The methods of an extension block get their documentation this way.
+            var source = (string)byId[id].First().Element("inheritdoc")?.Attribute("cref");
+            var found = byId[id].Concat(byId[source]).FirstOrDefault(member => member.Element("summary") != null);
+            if (found != null)
+                entries[id] = ToJson(found);
+        }
+
+        var members = string.Join(",", entries.Select(entry => Quote(entry.Key) + ":" + entry.Value));
+        var bytes = Encoding.UTF8.GetBytes("{\"version\":" + FormatVersion + ",\"members\":{" + members + "}}");
+        using (var pack = new GZipStream(File.Create(Pack), Smallest))
+            pack.Write(bytes, 0, bytes.Length);
+        return true;
+    }
+
+    private IEnumerable<XElement> MembersOf(string library)
+    {
+        var assembly = References.FirstOrDefault(path => Path.GetFileNameWithoutExtension(path) == library);
+        var file = Path.ChangeExtension(assembly, ".xml");
+        if (File.Exists(file))
+            return XDocument.Load(file, LoadOptions.PreserveWhitespace).Descendants("member");
+        // Not an error, because NUGET_XMLDOC_MODE=skip, which the SDK's container images set, drops these files.
+        Log.LogMessage(MessageImportance.High, library + " has no XML documentation for the editor to show.");
+        return Enumerable.Empty<XElement>();
+    }
+
+    // Operators and explicit interface implementations have no name to hover over.
+    private bool IsIncluded(string id) =>
+        !id.Contains(".op_") && !id.Replace(".#ctor", "").Contains("#")
+        && !ExcludedPrefixes.Any(prefix => string.CompareOrdinal(id, "T:".Length, prefix, 0, prefix.Length) == 0);
+
+    private static string ToJson(XElement member)
+    {
+        var parameters = string.Join(",", member.Elements("param")
+            .Select(parameter => Quote((string)parameter.Attribute("name") ?? "") + ":" + Quote(TextOf(parameter))));
+        return "{\"summary\":" + Quote(TextOf(member.Element("summary")))
+            + (parameters.Length > 0 ? ",\"parameters\":{" + parameters + "}" : "") + "}";
+    }
+
+    private static string TextOf(XElement element) => Regex.Replace(Flatten(element), @"\s+", " ").Trim();
+
+    private static string Flatten(XNode node)
+    {
+        if (!(node is XElement element))
+            return (node as XText)?.Value ?? "";
+        if (element.Nodes().Any())
+            return string.Concat(element.Nodes().Select(Flatten)) + (element.Name == "para" ? " " : "");
+        return element.Attribute("cref") is XAttribute reference
+            ? ShortName(reference.Value)
+            : element.FirstAttribute?.Value ?? " ";
+    }
+
+    // "M:System.Linq.Enumerable.Sum``1(...)" becomes "Sum".
+    private static string ShortName(string id) =>
+        id.Split('(')[0].Replace(".#ctor", "").Split('.', ':').Last().Split('`')[0];
+
+    private static string Quote(string text) => "\"" + text.Replace("\\", "\\\\").Replace("\"", "\\\"") + "\"";
+}
