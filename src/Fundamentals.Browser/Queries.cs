@@ -18,7 +18,7 @@ internal static class Queries
         return name switch
         {
             "analyze" => JsonSerializer.Serialize(CellAnalyzer.Analyze(Code()), json.CellAnalysis),
-            "prepare" => editor.Value.Prepare(Above()) ? "true" : "false",
+            "prepare" => editor.Value.Prepare(Above(), IsSet("forDiagnostics")) ? "true" : "false",
             "diagnose" => JsonSerializer.Serialize(
                 editor.Value.Diagnose(Above(), Code()), json.IReadOnlyListEditorDiagnostic),
             "complete" => JsonSerializer.Serialize(
@@ -31,6 +31,7 @@ internal static class Queries
         };
 
         string Code() => query.GetProperty("code").GetString()!;
+        bool IsSet(string flag) => query.TryGetProperty(flag, out var value) && value.GetBoolean();
         int Position() => query.GetProperty("position").GetInt32();
         string[] Above() => [.. query.GetProperty("above").EnumerateArray().Select(cell => cell.GetString()!)];
     }

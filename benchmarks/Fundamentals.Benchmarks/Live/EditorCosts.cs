@@ -69,7 +69,8 @@ internal sealed class EditorCosts(IPage page, string[] above)
         for (var round = 0; round < Rounds; round++)
             await RunSmallCellAsync(round);
         var memoryBefore = await MemoryMiBAsync(browser);
-        var steps = await PrepareAsync();
+        var names = await PrepareAsync(forDiagnostics: false);
+        var bodies = await PrepareAsync(forDiagnostics: true);
 
         // Interleaved, so that a change in the machine's load affects both sides of the ratio.
         var runs = new List<double>();
@@ -89,16 +90,17 @@ internal sealed class EditorCosts(IPage page, string[] above)
             Console.WriteLine($"| {each.Label} | {all[0]:F0} | {warm:F0} | {warm / Median(runs):F2} |");
         }
 
-        Console.WriteLine($"\nPreparing {above.Length} cells: {steps.Sum():F0} ms, longest step {steps.Max():F0} ms.");
+        Console.WriteLine($"\nPreparing {above.Length} cells: {names.Sum():F0} ms, longest step {names.Max():F0} ms.");
+        Console.WriteLine($"Then for diagnostics: {bodies.Sum():F0} ms, longest step {bodies.Max():F0} ms.");
         Console.WriteLine($"Page memory: {memoryBefore} MiB before, {await MemoryMiBAsync(browser)} MiB after.");
     }
 
-    private async Task<List<double>> PrepareAsync()
+    private async Task<List<double>> PrepareAsync(bool forDiagnostics)
     {
         var steps = new List<double>();
         for (var isReady = false; !isReady;)
         {
-            var (milliseconds, output) = await QueryAsync("prepare", new { above });
+            var (milliseconds, output) = await QueryAsync("prepare", new { above, forDiagnostics });
             steps.Add(milliseconds);
             isReady = output.GetBoolean();
         }
@@ -109,7 +111,7 @@ internal sealed class EditorCosts(IPage page, string[] above)
     // Like the page, it checks that the cells above are prepared before every query.
     private async Task<double> AskAsync(string name, string code)
     {
-        var steps = await PrepareAsync();
+        var steps = await PrepareAsync(forDiagnostics: name == "diagnose");
         var (milliseconds, output) = await QueryAsync(name, new { above, code, position = code.Length });
         return output.ValueKind is JsonValueKind.Object or JsonValueKind.Array
             ? steps.Sum() + milliseconds

@@ -189,8 +189,11 @@ export interface RunMessage {
 /** Questions that the engine answers without running anything, by name. */
 export interface Queries {
   analyze: { input: { code: string }; output: CellSymbols };
-  /** Compiles one more of the cells above, and says whether that was the last. The queries below compile them all. */
-  prepare: { input: { above: string[] }; output: boolean };
+  /**
+   * Compiles one more of the cells above, and says whether all are ready. Without it, the queries below compile them
+   * all at once. Diagnostics need more steps than the others.
+   */
+  prepare: { input: { above: string[]; forDiagnostics?: boolean }; output: boolean };
   diagnose: { input: CellContext; output: CellDiagnostic[] };
   complete: { input: CaretContext; output: Suggestions | null };
   hover: { input: CaretContext; output: HoverHelp | null };

@@ -107,6 +107,17 @@ public sealed class CellEditorTests
         Assert.Equal([false, true], Steps(2, "1", "edited", "3"));
     }
 
+    [Fact]
+    public void Prepare_ForDiagnostics_TakesAnotherStepPerCell()
+    {
+        string[] above = ["var point = new { X = 1 };", "missing + 1"];
+
+        var steps = Enumerable.Range(0, 4).Select(_ => _editor.Prepare(above, forDiagnostics: true)).ToList();
+
+        Assert.Equal([false, false, false, true], steps);
+        Assert.Empty(_editor.Diagnose(above, "point = new { X = 2 };"));
+    }
+
     [Theory]
     [InlineData("order.Total")]
     [InlineData("")]

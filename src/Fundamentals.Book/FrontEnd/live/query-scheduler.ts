@@ -60,9 +60,10 @@ export class QueryScheduler {
 
   // The cells above are compiled one per step, so that Run never waits for a whole chapter.
   async #step(request: Request): Promise<void> {
+    const preparation = { above: request.input.above, forDiagnostics: request.name === "diagnose" };
     try {
       if (request.isPrepared) this.#finish(request, await this.#engine.query(request.name, request.input));
-      else request.isPrepared = await this.#engine.query("prepare", { above: request.input.above });
+      else request.isPrepared = await this.#engine.query("prepare", preparation);
     } catch {
       // The engine was stopped or refused the query. The editor works without the answer.
       this.#finish(request, null);

@@ -17,8 +17,11 @@ internal sealed class CellEditor(SessionReferences references, CSharpCompilation
     private readonly CellsAbove _above = new(references, options);
 
     /// <summary>Compiles one more of the cells above, so that a single thread can do other work in between.</summary>
+    /// <param name="above">Their code.</param>
+    /// <param name="forDiagnostics">Whether to compile method bodies too, which only diagnostics need.</param>
     /// <returns>Whether all of them are compiled.</returns>
-    public bool Prepare(IReadOnlyList<string> above) => _above.CompileNext(above);
+    public bool Prepare(IReadOnlyList<string> above, bool forDiagnostics = false) =>
+        _above.CompileNext(above) && (!forDiagnostics || _above.CompileNextBodies(above.Count));
 
     /// <summary>Finds the cell's errors and warnings, in order of position.</summary>
     public IReadOnlyList<EditorDiagnostic> Diagnose(IReadOnlyList<string> above, string code)

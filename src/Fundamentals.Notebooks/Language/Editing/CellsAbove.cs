@@ -21,6 +21,15 @@ internal sealed class CellsAbove(SessionReferences references, CSharpCompilation
         return _cells.Count == cells.Count;
     }
 
+    /// <summary>Compiles the method bodies of one more of the first <paramref name="count"/> cached cells.</summary>
+    /// <returns>Whether there was nothing left to do.</returns>
+    public bool CompileNextBodies(int count)
+    {
+        var next = _cells.Take(count).Select(cell => cell.Last).FirstOrDefault(last => !last.HasCompiledEarlierBodies);
+        next?.CompileEarlierBodies();
+        return next is null;
+    }
+
     /// <summary>Compiles all of them, and returns the submission that the next cell builds on.</summary>
     public Submission Compile(IReadOnlyList<string> cells)
     {

@@ -2,6 +2,7 @@ using Fundamentals.Notebooks.Rewriting;
 using Fundamentals.Notebooks.Session;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.Text;
 
 namespace Fundamentals.Notebooks.Language.Editing;
 
@@ -34,6 +35,9 @@ internal sealed class Submission
     public SyntaxTree Tree => Compilation.SyntaxTrees[^1];
 
     public SemanticModel Model => _model ??= Compilation.GetSemanticModel(Tree);
+
+    /// <summary>Gets a value indicating whether <see cref="CompileEarlierBodies"/> has been called.</summary>
+    public bool HasCompiledEarlierBodies { get; private set; }
 
     private Dialect Dialect { get; }
 
@@ -77,6 +81,14 @@ internal sealed class Submission
     /// <summary>Resolves the imports now. Otherwise the first query would do that for the whole chain.</summary>
     public void ResolveImports() => Model.GetSpeculativeTypeInfo(
         Tree.Length, SyntaxFactory.IdentifierName(nameof(Task)), SpeculativeBindingOption.BindAsTypeOrNamespace);
+
+    /// <summary>Compiles the method bodies of the earlier submissions, as Roslyn does before any diagnostics.</summary>
+    /// <remarks>It needs their anonymous types. Calling this link by link avoids one long pause for them all.</remarks>
+    public void CompileEarlierBodies()
+    {
+        _ = Model.GetMethodBodyDiagnostics(new TextSpan(0, 0));
+        HasCompiledEarlierBodies = true;
+    }
 
     /// <summary>Finds the names that come from outside this submission.</summary>
     public OuterScope FindOuterScope()
