@@ -50,10 +50,18 @@ internal static class WorkspaceContents
                 new WorkspaceFile($"{Libraries}/course/{Path.GetFileName(path)}", File.ReadAllBytes(path))),
             .. names.Select(file => new WorkspaceFile(file.Value, Convert(file.Key, links))),
             .. Templates.Select(template =>
-                new WorkspaceFile(template.Name, Encoding.UTF8.GetBytes(BookAssets.ReadText(template.Resource)))),
+                new WorkspaceFile(template.Name, ReadResource(template.Resource))),
             new($"{Libraries}/.gitignore", "*\n"u8.ToArray()),
         ];
         return [.. files.DistinctBy(file => file.Name).OrderBy(file => file.Name, StringComparer.Ordinal)];
+    }
+
+    private static byte[] ReadResource(string name)
+    {
+        using var resource = typeof(WorkspaceContents).Assembly.GetManifestResourceStream(name)!;
+        var bytes = new byte[resource.Length];
+        resource.ReadExactly(bytes);
+        return bytes;
     }
 
     /// <summary>Tells whether a workspace in a folder would be mixed up with the files that it's copied from.</summary>

@@ -10,7 +10,7 @@ namespace Chapters.Tests.Documents;
 public sealed partial class LinkTests
 {
     private static readonly MarkdownPipeline Pipeline = new MarkdownPipelineBuilder().UsePipeTables().UseAutoIdentifiers(Markdig.Extensions.AutoIdentifiers.AutoIdentifierOptions.GitHub).Build();
-    private static readonly string[] NotOurs = ["artifacts", "book", "my-course", "bin", "obj", ".git", ".ipynb_checkpoints"];
+    private static readonly string[] NotOurs = ["artifacts", "book", "my-course", "bin", "obj", "node_modules", ".git", ".ipynb_checkpoints"];
 
     [Fact]
     public void Links_OfDocumentsAndNotebooks_LeadSomewhere()

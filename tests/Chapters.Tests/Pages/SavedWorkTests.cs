@@ -6,7 +6,7 @@ namespace Chapters.Tests.Pages;
 
 /// <summary>The reader's saved work on a live page. The rules themselves are tested in FrontEnd/tests.</summary>
 [Collection(WrittenBook.Collection)]
-public sealed class SavedWorkTests(LiveBook book) : IClassFixture<LiveBook>
+public sealed class SavedWorkTests(LiveBook book)
 {
     private const string Exercise = "ex1-stub";
 

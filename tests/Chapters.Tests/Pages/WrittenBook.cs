@@ -79,4 +79,4 @@ public sealed class WrittenBook : IAsyncLifetime
 }
 
 [CollectionDefinition(WrittenBook.Collection)]
-public sealed class WrittenBookDefinition : ICollectionFixture<WrittenBook>;
+public sealed class WrittenBookDefinition : ICollectionFixture<WrittenBook>, ICollectionFixture<LiveBook>;

@@ -67,7 +67,7 @@ public sealed partial class HostileNotebookTests : IDisposable
                 $"warning: notebooks/a.ipynb has Markdown that is nested too deeply, so it is shown as plain text: {deep[..40]}.",
             ],
             result.ErrorLines);
-        Assert.Contains($"<pre><code>{deep.Replace(">", "&gt;")} &lt;b&gt;a", _folder.Read("book/a.html"), StringComparison.Ordinal);
+        Assert.Contains($"<pre><code id=\"p.1\">{deep.Replace(">", "&gt;")} &lt;b&gt;a", _folder.Read("book/a.html"), StringComparison.Ordinal);
         Assert.Contains("<h1 id=\"b\">", _folder.Read("book/b.html"), StringComparison.Ordinal);
     }
 
