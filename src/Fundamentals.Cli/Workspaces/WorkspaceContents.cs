@@ -1,5 +1,4 @@
 using System.Text;
-using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Running;
 using Fundamentals.Notebooks.Documents;
 
