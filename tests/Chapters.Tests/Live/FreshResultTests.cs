@@ -57,6 +57,7 @@ public sealed class FreshResultTests(LiveEngine engine)
     public Task ManyRandomEdits_GiveTheResultsOfAFreshRun(int seed) => EditAndCompareAsync(seed, steps: 30);
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task LaterCellsAndRemovedCode_LeaveNothingBehind()
     {
         var open = await engine.OpenBookAsync("00-start-here");

@@ -61,6 +61,7 @@ public sealed partial class LiveEngineTests(LiveEngine engine, SessionWithTheCou
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Run_CellWithSqlite_ShowsWhatItDoesOnADesktop()
     {
         const string Cell = """
