@@ -46,7 +46,9 @@ public sealed class LiveChapterTests(LiveEngine engine)
 
         await AssertFitsAPhoneAsync(open);
         await EndARunawayCellAsync(open);
-        await OfflineAsync(open, () => AssertProgressIsKeptAsync(open, exercise));
+        // Running the book's own solution doesn't count as progress.
+        var isSolved = !notebook.StartsWith("solutions/", StringComparison.Ordinal);
+        await OfflineAsync(open, () => AssertProgressIsKeptAsync(open, exercise, isSolved));
         Assert.Empty(open.Problems);
     }
 
@@ -148,10 +150,10 @@ public sealed class LiveChapterTests(LiveEngine engine)
         }
     }
 
-    private static async Task AssertProgressIsKeptAsync(OpenPage open, string exercise)
+    private static async Task AssertProgressIsKeptAsync(OpenPage open, string exercise, bool isSolved = true)
     {
         await RunInSecondCellAsync(open, $"$\"kept: {{ProgressFile.Here.Read().Solved.Contains(\"{exercise}\")}}\"", "kept: ");
-        Assert.Equal("kept: True", (await Cell(open, 2, ".outputs > *").First.TextContentAsync())!.Trim());
+        Assert.Equal($"kept: {isSolved}", (await Cell(open, 2, ".outputs > *").First.TextContentAsync())!.Trim());
     }
 
     private static async Task AssertFitsAPhoneAsync(OpenPage open)
