@@ -130,7 +130,7 @@ public sealed class FreshResultTests(LiveEngine engine)
         var outputs = new List<CellOutput>();
         foreach (var code in cells)
             Assert.Null((await session.RunAsync(code, 1, outputs.Add).WaitAsync(Patience.Limit)).Error);
-        return outputs.OfType<ResultOutput>().Last().Data.Text;
+        return outputs.OfType<ResultOutput>().Last().Data.Text?.Trim();
     }
 
     private static async Task<int> NumberAsync(OpenPage open, string key) =>
