@@ -6,7 +6,7 @@ interface Book {
   askGuess(cell: Element): boolean;
   /** Turns predictions on or off for the whole book. */
   setAsking(isOn: boolean): void;
-  work: import("./work/page/main").PageWork;
+  work: import("./saved-work/page/main").PageWork;
 }
 
 interface Window {

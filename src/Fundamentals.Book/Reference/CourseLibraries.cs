@@ -1,3 +1,4 @@
+using Fundamentals.Book.Pages;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
@@ -7,16 +8,6 @@ namespace Fundamentals.Book.Reference;
 internal static class CourseLibraries
 {
     private const string Labs = "Fundamentals.Labs";
-
-    private const string ImplicitUsings = """
-        global using System;
-        global using System.Collections.Generic;
-        global using System.IO;
-        global using System.Linq;
-        global using System.Net.Http;
-        global using System.Threading;
-        global using System.Threading.Tasks;
-        """;
 
     private static readonly string[] Built =
         ["Fundamentals", "Fundamentals.Charts", "Fundamentals.Integrations", "Fundamentals.Exercises"];
@@ -48,7 +39,7 @@ internal static class CourseLibraries
             .Select(path => MetadataReference.CreateFromFile(path));
         return CSharpCompilation.Create(
             name,
-            sources.Append(ImplicitUsings).Select(text => CSharpSyntaxTree.ParseText(text)),
+            sources.Append(SessionUsings.AsGlobalUsings).Select(text => CSharpSyntaxTree.ParseText(text)),
             [.. framework, .. libraries],
             new(OutputKind.DynamicallyLinkedLibrary, nullableContextOptions: NullableContextOptions.Enable));
     }

@@ -1,14 +1,14 @@
 // Connects the live cells to the reader's saved work.
-import type { NotebookFile } from "../work/data/download";
-import { progressFile } from "../work/data/store";
-import { AddedCells } from "../work/live/added-cells";
-import { showConflicts } from "../work/live/conflicts";
-import { syncEdits } from "../work/live/edits";
-import { Session } from "../work/live/session";
-import { addShareButtons } from "../work/live/share";
-import { SharedCode } from "../work/live/shared-code";
-import { keepVerdicts } from "../work/live/verdicts";
-import { readJson, readWorkData } from "../work/ui";
+import type { NotebookFile } from "../saved-work/data/download";
+import { progressFile } from "../saved-work/data/store";
+import { AddedCells } from "../saved-work/live/added-cells";
+import { showConflicts } from "../saved-work/live/conflicts";
+import { syncEdits } from "../saved-work/live/edits";
+import { Session } from "../saved-work/live/session";
+import { addShareButtons } from "../saved-work/live/share";
+import { SharedCode } from "../saved-work/live/shared-code";
+import { keepVerdicts } from "../saved-work/live/verdicts";
+import { readJson, readWorkData } from "../saved-work/ui";
 import type { Editors } from "./editors";
 import type { Notebook } from "./notebook";
 import type { Runner } from "./runner";

@@ -1,5 +1,5 @@
 // Features of every page, including pages opened from disk.
-import "../work/page/main";
+import "../saved-work/page/main";
 import { addPhoneCharts } from "./charts/setup";
 import { addDefinitions } from "./glossary/setup";
 import { addSearch } from "./search/setup";

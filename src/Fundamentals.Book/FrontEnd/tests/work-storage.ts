@@ -1,4 +1,4 @@
-import type { Backend } from "../work/data/records";
+import type { Backend } from "../saved-work/data/records";
 
 /** Local storage with a quota, in characters. Two stores on one instance behave like two tabs. */
 export class FakeStorage implements Backend {

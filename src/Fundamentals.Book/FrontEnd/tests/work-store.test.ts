@@ -1,9 +1,9 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { migrateBook, migratePage } from "../work/data/migration";
-import { activeEdit, type CellWork, compact, merge, unresolved, withChoice, withCode } from "../work/data/model";
-import { Store } from "../work/data/store";
+import { migrateBook, migratePage } from "../saved-work/data/migration";
+import { activeEdit, type CellWork, compact, merge, unresolved, withChoice, withCode } from "../saved-work/data/model";
+import { Store } from "../saved-work/data/store";
 import { FakeStorage } from "./work-storage";
 
 const PAGE = "00-start-here.html";

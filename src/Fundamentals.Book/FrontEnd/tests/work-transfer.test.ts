@@ -1,11 +1,11 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { deflateSync } from "node:zlib";
-import { exportWork, importWork, MAX_BACKUP_BYTES } from "../work/data/backup";
-import { type NotebookCell, notebookWithWork } from "../work/data/download";
-import { decodeLink, encodeLink, MAX_LINK_LENGTH } from "../work/data/link";
-import type { CellWork } from "../work/data/model";
-import { Store } from "../work/data/store";
+import { exportWork, importWork, MAX_BACKUP_BYTES } from "../saved-work/data/backup";
+import { type NotebookCell, notebookWithWork } from "../saved-work/data/download";
+import { decodeLink, encodeLink, MAX_LINK_LENGTH } from "../saved-work/data/link";
+import type { CellWork } from "../saved-work/data/model";
+import { Store } from "../saved-work/data/store";
 import { FakeStorage } from "./work-storage";
 
 const base = { hash: "h", code: "book" };
