@@ -9,6 +9,8 @@ internal static class CacheHazards
 {
     public const string Namespace = "Microsoft.Extensions.Caching.";
 
+    private const string SystemClock = "Microsoft.Extensions.Internal.SystemClock";
+
     private static readonly Hazard Memory = Hazard.WallClock("MemoryCache expiration", "sim.CreateMemoryCache()");
 
     private static readonly Hazard Hybrid = new(
@@ -21,6 +23,10 @@ internal static class CacheHazards
 
     public static Hazard? Of(object cache) => Verdicts.GetValue(cache, Inspect);
 
+    public static Hazard? OfClock(object clock) => clock.GetType().FullName == SystemClock
+        ? Hazard.WallClock("SystemClock", "an ISystemClock that returns sim.GetUtcNow()")
+        : null;
+
     private static Hazard? Inspect(object cache)
     {
         if (cache.GetType().FullName == Namespace + "Hybrid.Internal.DefaultHybridCache")
@@ -29,6 +35,6 @@ internal static class CacheHazards
         if (options?.GetType().FullName != Namespace + "Memory.MemoryCacheOptions")
             return null;
         var clock = options.GetType().GetProperty("Clock")?.GetValue(options);
-        return clock?.GetType().FullName is null or "Microsoft.Extensions.Internal.SystemClock" ? Memory : null;
+        return clock?.GetType().FullName is null or SystemClock ? Memory : null;
     }
 }

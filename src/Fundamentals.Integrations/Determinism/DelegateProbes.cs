@@ -3,29 +3,29 @@ using System.Reflection.Emit;
 namespace Fundamentals.Integrations;
 
 /// <summary>
-/// Adds a probe to a delegate that was created by reflection, so that it is checked wherever it is called.
+/// Adds a probe to a delegate that a library or reflection created, so that it is checked wherever it is called.
 /// </summary>
 internal static class DelegateProbes
 {
-    public static Delegate AddTo(Delegate original, string member, string location)
+    public static Delegate AddTo(Delegate original, string member, ProbeSite site)
     {
         var native = member.StartsWith("Marshal.", StringComparison.Ordinal) ? MemberHazards.Native(member) : null;
         var (method, target) = (original.Method, original.Target);
         var listed = native ?? MemberHazards.Of(method);
-        var library = LibraryCall.Of(method);
 
         // Other delegates stay as they are, because a probe changes what they are equal to.
-        var mayHaveReceiver = !method.IsStatic && (target is null || Hazards.OfObject(target) is not null);
-        return listed is null && library is null && !mayHaveReceiver
-            ? original
-            : Delegate.Combine(Stub(original.GetType(), Check), original);
+        var dependsOnReceiver = MemberHazards.DependsOnReceiver(method)
+            && (target is null || Hazards.OfObject(target) is not null);
+        return listed is null && !dependsOnReceiver ? original
+            : site.IsLibrary ? MethodGroups.InLibraries.FirstWrapper(original, Wrap)
+            : Wrap();
+
+        Delegate Wrap() => Delegate.Combine(Stub(original.GetType(), Check), original);
 
         void Check(object? firstArgument)
         {
-            var site = new ProbeSite(location, constructing: null);
-            var receiver = method.IsStatic ? null : target ?? firstArgument;
             if (site.IsObserved)
-                site.Report(listed ?? Hazards.OfObject(receiver) ?? library?.HazardOn(receiver));
+                site.Report(listed ?? Hazards.OfObject(target ?? firstArgument));
         }
     }
 

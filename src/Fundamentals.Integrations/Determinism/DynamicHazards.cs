@@ -23,13 +23,13 @@ internal static class DynamicHazards
             return HashHazards.Of(type);
         if (Hazards.OfObject(receiver) is { } hazard)
             return hazard;
-        if (LibraryAssemblies.Implement(type))
-            return LibraryCall.Find(type, $"{name}|get_{name} *")?.HazardOn(receiver);
         if (name.StartsWith("Execute", StringComparison.Ordinal) && SqlHazards.IsCommand(receiver))
             return SqlHazards.OfCommand(receiver);
         for (var owner = type; owner is not null; owner = owner.BaseType)
         {
             var label = $"{owner.Name.Split('`')[0]}.{name}";
+            if (ProbedMembers.IsOpaque(owner))
+                return Hazards.Always(label);
             if (NeedMoreThanTheReceiver.Contains($"{owner.Namespace}.{label}"))
                 return Unchecked(label);
         }

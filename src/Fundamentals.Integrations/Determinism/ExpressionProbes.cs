@@ -7,10 +7,8 @@ namespace Fundamentals.Integrations;
 /// <summary>
 /// Adds probes to an expression tree as it is compiled. Until then, it is data and must stay as it is.
 /// </summary>
-internal sealed class ExpressionProbes(string location) : ExpressionVisitor
+internal sealed class ExpressionProbes(ProbeSite site) : ExpressionVisitor
 {
-    public static object AddTo(object tree, string location) => new ExpressionProbes(location).Visit((Expression)tree);
-
     protected override Expression VisitUnary(UnaryExpression node) =>
         node.NodeType == ExpressionType.Quote ? node : base.VisitUnary(node);
 
@@ -40,5 +38,5 @@ internal sealed class ExpressionProbes(string location) : ExpressionVisitor
         return receiver;
     }
 
-    private void Report(Hazard? hazard) => new ProbeSite(location, constructing: null).Report(hazard);
+    private void Report(Hazard? hazard) => site.Report(hazard);
 }

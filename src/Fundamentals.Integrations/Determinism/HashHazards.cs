@@ -55,14 +55,15 @@ internal static class HashHazards
 
         // A virtual call names only object.GetHashCode. The operand before it gives the receiver's type.
         Type? operand = null;
-        foreach (var instruction in MethodBodies.Of(method))
+        foreach (var member in MethodBodies.Of(method))
         {
-            if (instruction.Member is MethodInfo callee && IsVarying(callee, operand, method, visited))
+            if (member is MethodInfo callee && IsVarying(callee, operand, method, visited))
                 return true;
-            operand = instruction.Member switch
+            operand = member switch
             {
                 FieldInfo field => field.FieldType,
-                MethodInfo { DeclaringType: var owner } when owner == typeof(SimulationProbes) => operand,
+                MethodInfo { DeclaringType: var owner }
+                    when owner == typeof(SimulationProbes) || owner == typeof(LibraryProbes) => operand,
                 MethodInfo producer => producer.ReturnType,
                 var other => other as Type,
             };

@@ -17,21 +17,28 @@ internal static class Hazards
     /// <summary>Finds what is wrong with a use; null if it is seeded or runs on virtual time.</summary>
     public static Hazard? Of(string member, object value) => TypeOf(member) switch
     {
-        "Random" when value is Random => Seeds.HazardOf(value),
-        "TimeProvider" when value is TimeProvider => OfObject(value),
-        "Object" => HashHazards.Of(value.GetType()),
+        "Random" or "base" when value is Random => Seeds.HazardOf(value, member),
+        "base" => ClockHazards.Inherited(member[(member.LastIndexOf('.') + 1)..]),
+        "TimeProvider" when value is TimeProvider provider => ClockHazards.OfProvider(provider, member),
+        "ISystemClock" or "SystemClock" => CacheHazards.OfClock(value),
+        "Object" or "ValueType" or "ValueTuple" => HashHazards.Of(value.GetType()),
         "EqualityComparer" or "IEqualityComparer" => HashHazards.BeginComparer(value),
         "Task" when member is "Task.Delay" or "Task.WaitAsync" => RealTimers.Drive(value) ? OfTimer(member) : null,
+        "Task" when value is Task task => WaitHazards.OfTask(task),
         "CancellationTokenSource" or "CancellationToken" => RealTimers.Drive(value) ? Hazard.TokenTimeout : null,
         "PeriodicTimer" => RealTimers.Drive(value) ? OfTimer(member) : null,
-        "Activity" or "ActivitySource" => LibraryHazards.OfSpan(member, value),
+        "ITimer" => RealTimers.Drive(value) ? Always("Timer.Change") : null,
+        "Activity" or "ActivitySource" or "ActivityEvent" => ObjectHazards.OfSpan(member, value),
+        "ILogger" or "LoggerExtensions" => ObjectHazards.OfLogger(value),
+        "MultipartContent" or "MultipartFormDataContent" => ObjectHazards.OfMultipart(member, value),
+        "Assembly" or "AssemblyLoadContext" => null,
         "ResiliencePipeline" => PipelineHazards.Of(value),
-        "HttpClient" or "HttpClientJsonExtensions" => LibraryHazards.OfHttpClient(value),
-        "RateLimiter" or "PartitionedRateLimiter" => LibraryHazards.OfRateLimiter(value),
+        "HttpClient" or "HttpClientJsonExtensions" or "HttpMessageInvoker" => ObjectHazards.OfHttpClient(value),
+        "RateLimiter" or "PartitionedRateLimiter" => ObjectHazards.OfRateLimiter(value),
         "MemoryCache" or "IMemoryCache" or "CacheExtensions" or "HybridCache" => CacheHazards.Of(value),
         "SymmetricAlgorithm" => KeyHazards.OfSymmetric(member, value),
-        "MethodBase" or "ConstructorInfo" => ReflectionHazards.Begin((MethodBase)value),
-        "PropertyInfo" => ReflectionHazards.Begin(((PropertyInfo)value).GetMethod),
+        "MethodBase" or "ConstructorInfo" => MemberHazards.Of((MethodBase)value),
+        "PropertyInfo" => ((PropertyInfo)value).GetMethod is { } getter ? MemberHazards.Of(getter) : null,
         "Type" or "MethodInvoker" => Hazard.Unchecked(member, "MethodInfo.Invoke or a direct call"),
         "IDbCommand" or "DbCommand" or "SqliteCommand" or "NpgsqlCommand" => SqlHazards.OfCommand(value),
         "order" => OrderHazards.Of(value, isOrderUsed: member is "order.Used"),
@@ -39,7 +46,6 @@ internal static class Hazards
         "unprobed" => Hazard.Unchecked("this statement", "simpler statements, with one call each"),
         "unbound" => DynamicHazards.Unchecked(member["unbound.".Length..]),
         "dynamic" => DynamicHazards.Of(member["dynamic.".Length..], value),
-        "argument" => OfObject(value),
         var type when KeyHazards.IsAsymmetric(type) && !KeyHazards.IsAlwaysRandom(member) => null,
         _ => Always(member) ?? WaitHazards.Of(member, value),
     };
@@ -47,30 +53,38 @@ internal static class Hazards
     /// <summary>Finds the hazard of a member that is unsafe whatever its receiver and arguments are.</summary>
     public static Hazard? Always(string member) => TypeOf(member) switch
     {
-        "DateTime" or "DateTimeOffset" => Hazard.WallClock(member, "sim.GetUtcNow() or node.Now"),
+        var type when ProbedMembers.IsOpaque(type) =>
+            Hazard.Unchecked(type.ToString(), "a simulated node, or a result computed before the run"),
+        "DateTime" or "DateTimeOffset" or "Activity" or "ZipArchive" or "MetricPoint" =>
+            Hazard.WallClock(member, "sim.GetUtcNow() or node.Now"),
         "File" or "Directory" or "FileSystemInfo" when member.Contains("Time", StringComparison.Ordinal) =>
             Hazard.WallClock(member, "a timestamp from sim.GetUtcNow(), stored with the data"),
         "Process" when member is "Process.Start" =>
             Hazard.Unchecked($"the program behind {member}", "a simulated node, or a result computed before the run"),
-        "Environment" or "GC" or "Process" or "ProcessThread" when member is not "Process.WaitForExit" =>
+        "Environment" or "GC" or "AppDomain" or "Process" or "ProcessThread" when member is not "Process.WaitForExit" =>
             Hazard.WallClock(member, "client.Now or node.Now"),
         "Stopwatch" => Hazard.WallClock("Stopwatch", "the difference between two readings of client.Now or node.Now"),
         "TimeProvider" when member is "TimeProvider.System" => SystemClock,
         "Thread" when member is "Thread.Sleep" => Hazard.WallClock(member, Delay),
         "Timer" => Hazard.WallClock("Timer", "sim.CreateTimer or node.SetTimer"),
         "ThreadPool" => Hazard.WallClock(member, "sim.CreateTimer or node.SetTimer"),
-        "RateLimitPartition" => LibraryHazards.RateLimiter(member["RateLimitPartition.Get".Length..^"Limiter".Length]),
+        "RateLimitPartition" => ObjectHazards.RateLimiter(member["RateLimitPartition.Get".Length..^"Limiter".Length]),
         "FixedWindowRateLimiter" or "SlidingWindowRateLimiter" or "TokenBucketRateLimiter" =>
-            LibraryHazards.RateLimiter(member["new ".Length..^"RateLimiter".Length]),
+            ObjectHazards.RateLimiter(member["new ".Length..^"RateLimiter".Length]),
         "Random" when member is "Random.Shared" => Seeds.HazardOf(Random.Shared),
-        "Guid" or "Path" or "Directory" or "ActivityTraceId" or "ActivitySpanId" =>
+        "Guid" or "Path" or "Directory" or "ActivityTraceId" or "ActivitySpanId" or "UniqueId()"
+            or "AttachmentBase" or "CorrelationManager" =>
             Hazard.Unseeded(member, "a counter, or an ID drawn from client.Random or node.Random"),
         "Enumerable" or "Queryable" or "AsyncEnumerable" =>
             Hazard.Unseeded(member, "OrderBy(_ => client.Random.NextDouble())"),
         "RandomNumberGenerator" => Hazard.Unseeded("RandomNumberGenerator", SeededStreams),
-        "SymmetricAlgorithm" or "RSA" or "DSA" or "ECDsa" or "ECDiffieHellman" or "ECAlgorithm" or "MLKem" or "MLDsa" =>
+        "SymmetricAlgorithm" or "RSA" or "DSA" or "ECDsa" or "ECDiffieHellman" or "ECAlgorithm"
+            or "AsymmetricAlgorithm" or "X509Certificate" or "Rfc2898DeriveBytes" =>
             Hazard.Unseeded(member, KeyHazards.Replacement),
-        "HMACSHA1()" or "HMACSHA256()" or "HMACSHA384()" or "HMACSHA512()" => KeyHazards.FirstUse(member),
+        ['H', 'M', 'A', 'C', ..] => KeyHazards.FirstUse(member),
+        "DataflowBlock" => Hazard.Unchecked(member, WaitHazards.Replacement),
+        "Ping" or "raw" => Hazard.Unchecked(member, "a simulated node, or a result computed before the run"),
+        "TransportCost" => Hazard.WallClock(member, "a measurement that was taken before the run"),
         "String" or "StringComparer" or "RuntimeHelpers" or "HashCode" => HashHazards.Named(member),
         _ => null,
     };
@@ -80,24 +94,32 @@ internal static class Hazards
     {
         null => null,
         TimeProvider => value == TimeProvider.System ? SystemClock : null,
+        Task task => WaitHazards.OfTask(task),
         Random => Seeds.HazardOf(value),
         Stopwatch => Always("Stopwatch.Elapsed"),
         CancellationToken or CancellationTokenSource => RealTimers.Drive(value) ? Hazard.TokenTimeout : null,
-        HttpClient => LibraryHazards.OfHttpClient(value),
+        HttpMessageInvoker => ObjectHazards.OfHttpClient(value),
         _ when value.GetType().Name.StartsWith(nameof(ResiliencePipeline), StringComparison.Ordinal) =>
             PipelineHazards.Of(value),
-        _ when value.GetType().Namespace == LibraryHazards.RateLimiting => LibraryHazards.OfRateLimiter(value),
+        _ when value.GetType().Namespace == ObjectHazards.RateLimiting => ObjectHazards.OfRateLimiter(value),
         _ when value.GetType().Namespace?.StartsWith(CacheHazards.Namespace, StringComparison.Ordinal) is true =>
             CacheHazards.Of(value),
         _ => null,
     };
 
-    /// <summary>Checks a key, or notes a timeout for the probe on the wait's result.</summary>
-    public static Hazard? OfArgument(string member, object? value) => TypeOf(member) switch
+    /// <summary>Checks an argument, or notes a timeout for the probe on the wait's result.</summary>
+    public static Hazard? OfArgument(string member, object? value, ProbeSite site) => TypeOf(member) switch
     {
+        _ when value is CancellationToken => OfObject(value),
         "EqualityComparer" or "IEqualityComparer" => HashHazards.OfCompared(value),
-        "MethodBase" or "PropertyInfo" => ReflectionHazards.OfTarget(value),
-        "RSA" when member is not "RSA.Create" => KeyHazards.OfPadding(value),
+        "MethodBase" or "PropertyInfo" => OfObject(value),
+        "ILGenerator" => Tracking.OfEmitted(value, site),
+        "DateTime" or "DateTimeOffset" or "DateOnly" or "Convert" or "XmlConvert" =>
+            ClockHazards.OfParsed(member, value),
+        "File" or "FileStream" or "StreamReader" => ObjectHazards.OfPath(value),
+        "RSA" or "SymmetricAlgorithm" when member is not "RSA.Create" => KeyHazards.OfPadding(value),
+        "order" => value is null ? null : Of(member, value),
+        "Task" when member is "Task.Delay" or "Task.WaitAsync" => null,
         _ => WaitHazards.Begin(value),
     };
 

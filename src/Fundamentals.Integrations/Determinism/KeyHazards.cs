@@ -20,8 +20,9 @@ internal static class KeyHazards
     /// <summary>Tells whether a member of a key pair draws random numbers even if the key is fixed.</summary>
     public static bool IsAlwaysRandom(string member) =>
         member.EndsWith(".Create", StringComparison.Ordinal)
-        || member is "RSA.Encrypt" or "ECDsa.SignData" or "ECDsa.SignHash" or "ECAlgorithm.GenerateKey"
-            or "DSA.SignData" or "DSA.CreateSignature";
+        || member.Contains("ExportEncrypted", StringComparison.Ordinal)
+        || member is "RSA.Encrypt" or "RSA.TryEncrypt" or "ECAlgorithm.GenerateKey"
+        || (Hazards.TypeOf(member) is "ECDsa" or "DSA" && member.Contains("Sign", StringComparison.Ordinal));
 
     /// <summary>Follows a key pair, also outside a simulation, and tells whether this use generates it.</summary>
     public static bool Generates(string member, object algorithm)
@@ -52,10 +53,15 @@ internal static class KeyHazards
             "IV" => lacksIV ? Hazard.Unseeded(member, Replacement) : null,
             _ when lacksKey => FirstUse(member),
             "CreateEncryptor()" when lacksIV => Hazard.Unseeded($"the IV that {member} generates", Replacement),
+            "CreateEncryptor()" => OfPadding(PrivateFields.Get(algorithm, "PaddingValue")),
             _ => null,
         };
     }
 
-    public static Hazard? OfPadding(object? padding) =>
-        padding?.ToString() == "Pss" ? Hazard.Unseeded("an RSA signature with PSS padding", Replacement) : null;
+    public static Hazard? OfPadding(object? padding) => padding?.ToString() switch
+    {
+        "Pss" => Hazard.Unseeded("an RSA signature with PSS padding", Replacement),
+        "ISO10126" => Hazard.Unseeded("ISO 10126 padding", "PKCS #7 padding"),
+        _ => null,
+    };
 }

@@ -9,6 +9,7 @@ internal static class MemberHazards
     // Hash codes are left out: in compiled code, they nearly always serve a hash table.
     private static readonly ILookup<string, string> Kinds = (
         from words in ProbedMembers.Lines()
+        where words[0] != "any"
         from name in words[0] == "new" ? [".ctor"] : words[2..]
         where name != nameof(GetHashCode) && words[1] != typeof(HashCode).FullName
         select (Member: $"{words[1]}.{name}", Kind: words[0])).ToLookup(entry => entry.Member, entry => entry.Kind);
@@ -16,11 +17,12 @@ internal static class MemberHazards
     public static Hazard Native(string name) =>
         Hazard.Unchecked($"the native code behind {name}", "managed code, or a result computed before the run");
 
-    public static Hazard? OfNative(MethodBase method) =>
-        method.Attributes.HasFlag(MethodAttributes.PinvokeImpl) ? Native(method.Name) : null;
+    /// <summary>Tells whether a method is a hazard on some objects only, as those of <see cref="Random"/> are.</summary>
+    public static bool DependsOnReceiver(MethodInfo method) =>
+        !method.IsStatic && KindsOf(method.GetBaseDefinition()).Contains("receiver", StringComparer.Ordinal);
 
     /// <summary>Gets the name of a method, or of the property that it is an accessor of.</summary>
-    public static string NameOf(MethodBase method) =>
+    private static string NameOf(MethodBase method) =>
         method.Name is ['g' or 's', 'e', 't', '_', .. var name] ? name : method.Name;
 
     public static Hazard? Of(MethodBase method)
@@ -29,8 +31,12 @@ internal static class MemberHazards
             return null;
         var (typeName, name) = (type.Name.Split('`')[0], NameOf(method));
         var label = method.IsConstructor ? $"new {typeName}" : $"{typeName}.{name}";
-        var kinds = Kinds[$"{type.Namespace}.{typeName}.{name}"];
-        return !kinds.Any() ? OfNative(method) : label switch
+        if (ProbedMembers.IsOpaque(type))
+            return Hazards.Always(label);
+        if (method.Attributes.HasFlag(MethodAttributes.PinvokeImpl))
+            return Native(method.Name);
+        var kinds = KindsOf(method);
+        return !kinds.Any() ? null : label switch
         {
             "new Random" => method.GetParameters().Length == 0 ? Seeds.NoSeed : null,
             "Task.Delay" or "Task.WaitAsync" or "new PeriodicTimer" or "new CancellationTokenSource"
@@ -43,6 +49,9 @@ internal static class MemberHazards
             _ => null,
         };
     }
+
+    private static IEnumerable<string> KindsOf(MethodBase method) =>
+        Kinds[$"{method.DeclaringType?.Namespace}.{method.DeclaringType?.Name.Split('`')[0]}.{NameOf(method)}"];
 
     // Whether a wait times out shows only in its result.
     private static Hazard? OfOutcome(MethodBase method, string label, string type)

@@ -3,19 +3,6 @@ using System.Reflection.Emit;
 
 namespace Fundamentals.Integrations;
 
-/// <summary>An IL instruction that refers to a method, field or type.</summary>
-internal readonly record struct Instruction(OpCode Code, MemberInfo Member)
-{
-    public bool IsDirectCall => Code == OpCodes.Call;
-
-    public bool IsVirtualCall => (Code == OpCodes.Callvirt || Code == OpCodes.Ldvirtftn)
-        && Member is MethodInfo { IsVirtual: true, IsFinal: false };
-
-    public bool CreatesDelegate => Code == OpCodes.Ldftn || Code == OpCodes.Ldvirtftn;
-
-    public bool IsStore => Code == OpCodes.Stfld || Code == OpCodes.Stsfld;
-}
-
 /// <summary>Reads the members that a compiled method refers to. What cannot be read or loaded is left out.</summary>
 internal static class MethodBodies
 {
@@ -24,7 +11,7 @@ internal static class MethodBodies
     private static readonly Dictionary<short, OpCode> Codes = typeof(OpCodes).GetFields()
         .Select(field => field.GetValue(null)).OfType<OpCode>().ToDictionary(code => code.Value);
 
-    public static IEnumerable<Instruction> Of(MethodBase method)
+    public static IEnumerable<MemberInfo> Of(MethodBase method)
     {
         var il = Try(() => method.GetMethodBody()?.GetILAsByteArray()) ?? [];
         for (var at = 0; at < il.Length;)
@@ -35,7 +22,7 @@ internal static class MethodBodies
             at += code.Size;
             if (code.OperandType is OperandType.InlineMethod or OperandType.InlineField or OperandType.InlineType
                 && Resolve(method, BitConverter.ToInt32(il, at)) is { } member)
-                yield return new(code, member);
+                yield return member;
             at += OperandSize(code.OperandType, il, at);
         }
     }

@@ -4,10 +4,13 @@ using System.Runtime.CompilerServices;
 namespace Fundamentals.Integrations;
 
 /// <summary>Remembers the first wrapper of each probed method group, so that <c>-=</c> can find it again.</summary>
-internal static class MethodGroups
+internal sealed class MethodGroups
 {
-    private static readonly ConditionalWeakTable<object, ConcurrentDictionary<Delegate, Delegate>> Wrappers = [];
+    public static readonly MethodGroups InCells = new();
+    public static readonly MethodGroups InLibraries = new();
 
-    public static Delegate FirstWrapper(Delegate method, Delegate wrapper) =>
-        Wrappers.GetOrCreateValue(method.Target ?? method.Method.Module).GetOrAdd(method, wrapper);
+    private readonly ConditionalWeakTable<object, ConcurrentDictionary<Delegate, Delegate>> _wrappers = [];
+
+    public Delegate FirstWrapper(Delegate method, Func<Delegate> wrap) =>
+        _wrappers.GetOrCreateValue(method.Target ?? method.Method.Module).GetOrAdd(method, _ => wrap());
 }

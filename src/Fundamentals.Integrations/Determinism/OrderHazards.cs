@@ -13,6 +13,8 @@ internal static class OrderHazards
     public static Hazard? Of(object collection, bool isOrderUsed)
     {
         var name = collection.GetType().Name.Split('`')[0];
+        if (collection.GetType().Namespace == "System.Collections.Frozen")
+            name = collection is IDictionary ? "FrozenDictionary" : "FrozenSet";
         if (!Varies(name, collection))
             return null;
         return isOrderUsed
@@ -25,9 +27,12 @@ internal static class OrderHazards
         // Its buckets depend on the number of processors, whatever the keys are.
         "ConcurrentDictionary" => ((ICollection)collection).Count > 1,
         "Hashtable" => collection is Hashtable { Count: > 1 } table && HasVaryingKey(table.Keys),
+        "HybridDictionary" or "StringDictionary" => ((IEnumerable)collection).Cast<object>().Skip(1).Any(),
         "ImmutableHashSet" => HasBuiltInComparer(collection) && HasVaryingKey((ICollection)collection),
         "ImmutableDictionary" => HasBuiltInComparer(collection) && collection is IDictionary { Count: > 1 } dictionary
             && HasVaryingKey(dictionary.Keys),
+        "FrozenSet" => HasVaryingKey((ICollection)collection),
+        "FrozenDictionary" => HasVaryingKey(((IDictionary)collection).Keys),
         _ => false,
     };
 

@@ -39,7 +39,8 @@ internal static class PipelineHazards
 
     // The components that connect strategies read the clock for telemetry only.
     private static bool UsesWallClock(string type, List<object?> fields) =>
-        fields.Contains(TimeProvider.System) && !type.EndsWith("Component", StringComparison.Ordinal);
+        fields.OfType<TimeProvider>().Any(clock => ClockHazards.OfProvider(clock) is not null)
+        && !type.EndsWith("Component", StringComparison.Ordinal);
 
     private static bool IsImmediateRetry(object part) =>
         Property(part, "BaseDelay") is TimeSpan { Ticks: 0 } && Property(part, "DelayGenerator") is null;

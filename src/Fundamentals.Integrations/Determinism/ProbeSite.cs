@@ -1,27 +1,63 @@
+using System.Diagnostics;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
 
-/// <summary>The place in a cell where a probe runs, which decides what happens to a hazard found there.</summary>
-internal readonly struct ProbeSite(string location, Type? constructing)
+/// <summary>The place in a cell or library where a probe runs, which decides what happens to a hazard there.</summary>
+internal readonly struct ProbeSite(string place, Type? constructing, bool isLibrary = false)
 {
+    // What the notebook host calls a compiled cell.
+    private const string CellPrefix = "Cells-";
+
     /// <summary>
     /// Gets a value indicating whether to look for hazards. Outside a simulation they can taint a seed.
     /// </summary>
     public bool IsObserved => Simulation.Current is not null || ConstructsNode || Seeds.IsWatching;
 
+    public bool IsLibrary => isLibrary;
+
+    /// <summary>Gets the same place, for a probe that runs after any constructor has returned.</summary>
+    public ProbeSite Later => new(place, constructing: null, isLibrary);
+
     // A state machine is constructed before the run, but its initial state is part of the simulation.
     private bool ConstructsNode => constructing?.IsAssignableTo(typeof(IStateMachine)) == true;
 
-    public void Report(Hazard? hazard)
+    private string Location => isLibrary ? CallingCell() : place;
+
+    /// <param name="method">The library's method, as "Namespace:Type.Method".</param>
+    /// <param name="constructing">The object whose constructor that method is, if any.</param>
+    public static ProbeSite InLibrary(string method, object? constructing) =>
+        new(method, (constructing as IStateMachine)?.GetType(), isLibrary: true);
+
+    public void Report(Hazard? found)
     {
-        if (hazard is null)
+        if (found is null || Attribute(found) is not { } hazard)
             return;
-        if (Simulation.Current is { } simulation)
-            simulation.WarningLog.Add(hazard, location);
+        if (Simulation.Current is { WarningLog: var log })
+            log.Add(hazard, log.Has(hazard) ? place : Location);
         else if (ConstructsNode)
-            WarningLog.Publish(hazard.Describe(location));
+            WarningLog.Publish(hazard.Describe(Location));
         else
             Seeds.Taint();
     }
+
+    /// <summary>Warns at once, even outside a simulation, about code that no probe will see later.</summary>
+    public void Announce(Hazard? hazard)
+    {
+        if (hazard is not null && Attribute(hazard) is { } attributed)
+            WarningLog.Publish(attributed.Describe(Location));
+    }
+
+    private Hazard? Attribute(Hazard hazard) => !isLibrary ? hazard
+        : RxRules.Review(hazard, place) is { } reviewed
+            ? reviewed with { Api = $"{reviewed.Api} in {place[(place.IndexOf(':') + 1)..]}" }
+            : null;
+
+    private static string CallingCell() => new StackTrace(fNeedFileInfo: true).GetFrames()
+        .Where(frame => frame.GetFileLineNumber() > 0 && IsCell(frame.GetMethod()?.DeclaringType))
+        .Select(frame => $"{Path.GetFileName(frame.GetFileName())}, line {frame.GetFileLineNumber()}")
+        .FirstOrDefault("A library");
+
+    private static bool IsCell(Type? type) =>
+        type?.Assembly.FullName?.StartsWith(CellPrefix, StringComparison.Ordinal) == true;
 }

@@ -1,12 +1,12 @@
 namespace Fundamentals.Integrations;
 
-/// <summary>The members of .NET and Polly that can involve the wall clock or unseeded randomness.</summary>
+/// <summary>The members of .NET and the course's libraries that can involve the wall clock or unseeded randomness.</summary>
 internal static class ProbedMembers
 {
     public const string All = Clocks + Timers + Waits + Randomness + Cryptography + Hashes + Libraries + Indirect;
 
     /// <summary>Groups that are probed only once a notebook mentions one of the words after "when".</summary>
-    public const string Optional = Keys + OutsideWorld + Reflection + Collections;
+    public const string Optional = Keys + Dates + OutsideWorld + Opaque + Reflection + Collections;
 
     private const string Clocks = """
         static System.DateTime Now UtcNow Today
@@ -15,12 +15,14 @@ internal static class ProbedMembers
         static System.GC GetTotalPauseDuration
         static System.TimeProvider System
         receiver System.TimeProvider GetUtcNow GetLocalNow GetTimestamp GetElapsedTime CreateTimer
+        base System.TimeProvider GetUtcNow GetTimestamp CreateTimer
         static System.Diagnostics.Stopwatch StartNew GetTimestamp GetElapsedTime
         receiver System.Diagnostics.Stopwatch Start Restart Stop Elapsed ElapsedMilliseconds ElapsedTicks
         result System.Diagnostics.Process StartTime TotalProcessorTime UserProcessorTime PrivilegedProcessorTime
         result System.Diagnostics.Process Start ExitTime
         result System.Diagnostics.ProcessThread StartTime TotalProcessorTime UserProcessorTime PrivilegedProcessorTime
-        result System.Diagnostics.Activity Start
+        result System.Diagnostics.Activity Start AddException
+        new System.Diagnostics.ActivityEvent
         result System.Diagnostics.ActivitySource StartActivity
 
         """;
@@ -28,14 +30,18 @@ internal static class ProbedMembers
     private const string Timers = """
         static System.Threading.Thread Sleep
         static System.Threading.Tasks.Task Delay
-        result System.Threading.Tasks.Task WaitAsync
+        result System.Threading.Tasks.Task WaitAsync WhenAny
+        argument System.Threading.Tasks.Task Delay WaitAsync
+        receiver System.Threading.Tasks.Task IsCompleted IsCompletedSuccessfully
         new System.Threading.CancellationTokenSource
         receiver System.Threading.CancellationTokenSource CancelAfter Token IsCancellationRequested
         receiver System.Threading.CancellationToken IsCancellationRequested ThrowIfCancellationRequested Register
         new System.Threading.Timer
         receiver System.Threading.Timer Change
+        receiver System.Threading.ITimer Change
         new System.Timers.Timer
         receiver System.Timers.Timer Start
+        assigned System.Timers.Timer Enabled
         receiver System.Threading.PeriodicTimer WaitForNextTickAsync
         static System.Threading.ThreadPool RegisterWaitForSingleObject UnsafeRegisterWaitForSingleObject
 
@@ -69,6 +75,9 @@ internal static class ProbedMembers
         new System.Random
         argument System.Random .ctor
         receiver System.Random Next NextInt64 NextDouble NextSingle NextBytes Shuffle GetItems GetString GetHexString
+        receiver System.Random Sample
+        bare System.Random Next
+        base System.Random .ctor Next NextInt64 NextDouble NextSingle NextBytes Sample
         result System.Linq.Enumerable Shuffle
         result System.Linq.Queryable Shuffle
         result System.Linq.AsyncEnumerable Shuffle
@@ -84,16 +93,16 @@ internal static class ProbedMembers
         outcome System.Security.Cryptography.DSA Create
         outcome System.Security.Cryptography.ECDsa Create
         outcome System.Security.Cryptography.ECDiffieHellman Create
-        result System.Security.Cryptography.RSA Encrypt
-        result System.Security.Cryptography.ECDsa SignData SignHash
+        result System.Security.Cryptography.RSA Encrypt TryEncrypt
+        result System.Security.Cryptography.ECDsa SignData SignHash TrySignData TrySignHash
         result System.Security.Cryptography.ECAlgorithm GenerateKey
-        static System.Security.Cryptography.MLKem GenerateKey
-        static System.Security.Cryptography.MLDsa GenerateKey
 
         """;
 
     private const string Hashes = """
         receiver System.Object GetHashCode
+        receiver System.ValueType GetHashCode
+        receiver System.ValueTuple GetHashCode
         result System.String GetHashCode
         result System.StringComparer GetHashCode
         receiver System.Collections.Generic.EqualityComparer GetHashCode
@@ -110,6 +119,10 @@ internal static class ProbedMembers
         receiver Polly.ResiliencePipeline Execute ExecuteAsync ExecuteOutcomeAsync
         receiver System.Net.Http.HttpClient Send SendAsync GetAsync PostAsync PutAsync PatchAsync DeleteAsync
         receiver System.Net.Http.HttpClient GetStringAsync GetByteArrayAsync GetStreamAsync
+        receiver System.Net.Http.HttpMessageInvoker Send SendAsync
+        new System.Net.Http.MultipartContent
+        new System.Net.Http.MultipartFormDataContent
+        receiver System.Net.Http.Json.HttpClientJsonExtensions GetFromJsonAsAsyncEnumerable
         receiver System.Net.Http.Json.HttpClientJsonExtensions GetFromJsonAsync DeleteFromJsonAsync
         receiver System.Net.Http.Json.HttpClientJsonExtensions PostAsJsonAsync PutAsJsonAsync PatchAsJsonAsync
         receiver System.Threading.RateLimiting.RateLimiter AttemptAcquire AcquireAsync
@@ -156,7 +169,10 @@ internal static class ProbedMembers
         receiver System.Security.Cryptography.RSA SignData SignHash TrySignData TrySignHash
         argument System.Security.Cryptography.RSA SignData SignHash TrySignData TrySignHash
         receiver System.Security.Cryptography.DSA ImportParameters ExportParameters
-        result System.Security.Cryptography.DSA SignData CreateSignature
+        result System.Security.Cryptography.DSA SignData CreateSignature TrySignData TryCreateSignature
+        result System.Security.Cryptography.AsymmetricAlgorithm ExportEncryptedPkcs8PrivateKey
+        result System.Security.Cryptography.AsymmetricAlgorithm ExportEncryptedPkcs8PrivateKeyPem
+        argument System.Security.Cryptography.SymmetricAlgorithm EncryptCbc EncryptCfb EncryptEcb
         receiver System.Security.Cryptography.ECAlgorithm ImportParameters ImportECPrivateKey
         receiver System.Security.Cryptography.ECAlgorithm ExportParameters ExportECPrivateKey ExportECPrivateKeyPem
         receiver System.Security.Cryptography.ECDiffieHellman PublicKey DeriveKeyMaterial DeriveRawSecretAgreement
@@ -164,7 +180,14 @@ internal static class ProbedMembers
         receiver System.Security.Cryptography.SymmetricAlgorithm Key EncryptCbc EncryptCfb EncryptEcb
         receiver System.Security.Cryptography.SymmetricAlgorithm TryEncryptCbc TryEncryptCfb TryEncryptEcb
         bare System.Security.Cryptography.SymmetricAlgorithm CreateEncryptor
-        when HMACSHA1 HMACSHA256 HMACSHA384 HMACSHA512
+        when Rfc2898DeriveBytes X509Certificate X509Certificate2 X509CertificateLoader
+        outcome System.Security.Cryptography.Rfc2898DeriveBytes .ctor
+        result System.Security.Cryptography.X509Certificates.X509Certificate ExportPkcs12
+        when HMACMD5 HMACSHA1 HMACSHA256 HMACSHA384 HMACSHA512 HMACSHA3_256 HMACSHA3_384 HMACSHA3_512
+        bare System.Security.Cryptography.HMACMD5 .ctor
+        bare System.Security.Cryptography.HMACSHA3_256 .ctor
+        bare System.Security.Cryptography.HMACSHA3_384 .ctor
+        bare System.Security.Cryptography.HMACSHA3_512 .ctor
         bare System.Security.Cryptography.HMACSHA1 .ctor
         bare System.Security.Cryptography.HMACSHA256 .ctor
         bare System.Security.Cryptography.HMACSHA384 .ctor
@@ -172,7 +195,71 @@ internal static class ProbedMembers
 
         """;
 
+    private const string Dates = """
+        when DateTime DateTimeOffset DateOnly ToDateTime ToDateTimeOffset
+        argument System.DateTime Parse TryParse ParseExact TryParseExact
+        argument System.DateTimeOffset Parse TryParse ParseExact TryParseExact
+        argument System.DateOnly Parse TryParse ParseExact TryParseExact
+        argument System.Convert ToDateTime
+        argument System.Xml.XmlConvert ToDateTime ToDateTimeOffset
+        when ISystemClock SystemClock
+        receiver Microsoft.Extensions.Internal.ISystemClock UtcNow
+        receiver Microsoft.Extensions.Internal.SystemClock UtcNow
+        when AddOpenTelemetry MetricPoint GetMetricPoints
+        receiver Microsoft.Extensions.Logging.ILogger Log
+        receiver Microsoft.Extensions.Logging.LoggerExtensions Log LogTrace LogDebug LogInformation LogWarning
+        receiver Microsoft.Extensions.Logging.LoggerExtensions LogError LogCritical
+        result OpenTelemetry.Metrics.MetricPoint StartTime EndTime
+        when ZipArchive ZipFile
+        result System.IO.Compression.ZipArchive CreateEntry
+        when UniqueId ContentId CorrelationManager MonitoringTotalProcessorTime Dataflow
+        bare System.Xml.UniqueId .ctor
+        result System.Net.Mail.AttachmentBase ContentId
+        bare System.Diagnostics.CorrelationManager StartLogicalOperation
+        result System.AppDomain MonitoringTotalProcessorTime
+        result System.Threading.Tasks.Dataflow.DataflowBlock Receive ReceiveAsync
+
+        """;
+
+    // These types read the clock, draw random numbers or talk to the outside world in too many ways to list.
+    private const string Opaque = """
+        when NetworkInformation
+        result System.Net.NetworkInformation.Ping Send SendAsync SendPingAsync
+        when SQLitePCL
+        result SQLitePCL.raw sqlite3_exec sqlite3_step
+        when TransportCost
+        result Fundamentals.Exercises.TransportCost MeasureMicroseconds
+        when Sockets
+        any System.Net Dns HttpListener HttpListenerRequest HttpListenerResponse WebClient WebRequest HttpWebRequest
+        any System.Net FtpWebRequest HttpWebResponse ServicePointManager Cookie CookieCollection CookieContainer
+        any System.Net.Sockets Socket SocketTaskExtensions TcpClient TcpListener UdpClient NetworkStream
+        any System.Net.Security SslStream SslStreamCertificateContext NegotiateStream NegotiateAuthentication
+        any System.Net.WebSockets WebSocket ClientWebSocket WebSocketStream
+        any System.Net.Quic QuicConnection QuicListener QuicStream
+        any System.Net.Mail SmtpClient
+        any System.IO.Pipes NamedPipeClientStream NamedPipeServerStream
+        any System.IO FileSystemWatcher
+        any System.Formats.Tar TarFile TarEntry PaxTarEntry GnuTarEntry UstarTarEntry V7TarEntry
+        any System.Transactions TransactionScope CommittableTransaction
+        any System.Threading ReaderWriterLock
+        any System.Runtime JitInfo
+        any System.Diagnostics TraceEventCache
+        any System.Diagnostics.Tracing EventWrittenEventArgs
+        any System.Reflection.Metadata BlobContentId
+        any System.Security.Cryptography MLKem MLDsa SlhDsa CompositeMLDsa DSACryptoServiceProvider
+        any System.Security.Cryptography RSAOpenSsl DSAOpenSsl ECDsaOpenSsl ECDiffieHellmanOpenSsl
+        any System.Security.Cryptography RSACng DSACng ECDsaCng ECDiffieHellmanCng
+        any System.Security.Cryptography.X509Certificates CertificateRequest CertificateRevocationListBuilder
+        any System.Security.Cryptography.X509Certificates X509Chain X509ChainPolicy
+        any Microsoft.VisualBasic DateAndTime VBMath
+
+        """;
+
     private const string OutsideWorld = """
+        when File FileStream StreamReader
+        argument System.IO.File Open OpenRead OpenText OpenHandle ReadAllBytes ReadAllText ReadAllLines ReadLines
+        argument System.IO.FileStream .ctor
+        argument System.IO.StreamReader .ctor
         when File Directory FileInfo DirectoryInfo FileSystemInfo
         static System.IO.File GetCreationTime GetLastWriteTime GetLastAccessTime
         static System.IO.File GetCreationTimeUtc GetLastWriteTimeUtc GetLastAccessTimeUtc
@@ -198,20 +285,42 @@ internal static class ProbedMembers
         static System.Runtime.InteropServices.Marshal GetDelegateForFunctionPointer
         receiver System.Type InvokeMember
         receiver System.Reflection.MethodInvoker Invoke
+        when Load LoadFile LoadFrom UnsafeLoadFrom LoadFromAssemblyPath LoadFromStream
+        static System.Reflection.Assembly Load LoadFile LoadFrom UnsafeLoadFrom
+        result System.Runtime.Loader.AssemblyLoadContext LoadFromAssemblyPath LoadFromStream
+        when ILGenerator GetILGenerator
+        argument System.Reflection.Emit.ILGenerator Emit EmitCall
 
         """;
 
     private const string Collections = """
-        when ConcurrentDictionary Hashtable
+        when ConcurrentDictionary Hashtable HybridDictionary StringDictionary
         calls enumerate
+        unordered System.Collections.Specialized.HybridDictionary GetEnumerator
+        unordered System.Collections.Specialized.StringDictionary GetEnumerator
         unordered System.Collections.Concurrent.ConcurrentDictionary GetEnumerator
         unordered System.Collections.Hashtable GetEnumerator
         when ImmutableHashSet ImmutableDictionary ToImmutableHashSet ToImmutableDictionary
         calls enumerate
         unordered System.Collections.Immutable.ImmutableHashSet GetEnumerator
         unordered System.Collections.Immutable.ImmutableDictionary GetEnumerator
+        when FrozenSet FrozenDictionary ToFrozenSet ToFrozenDictionary
+        calls enumerate
+        unordered System.Collections.Frozen.FrozenSet GetEnumerator
+        unordered System.Collections.Frozen.FrozenDictionary GetEnumerator
 
         """;
+
+    private static readonly HashSet<string> OpaqueTypes =
+        [.. from words in Lines() where words[0] == "any" from type in words[2..] select type];
+
+    /// <summary>Tells whether every member of the listed type with this name is probed.</summary>
+    public static bool IsOpaque(ReadOnlySpan<char> type) =>
+        OpaqueTypes.GetAlternateLookup<ReadOnlySpan<char>>().Contains(type);
+
+    /// <summary>Does the same for any type, whose name may only happen to match.</summary>
+    public static bool IsOpaque(Type type) =>
+        IsOpaque(type.Name) && Lines().Any(words => words[0] == "any" && words[1] == type.Namespace);
 
     /// <summary>Splits both lists into lines of words: a kind, a type and members.</summary>
     public static IEnumerable<string[]> Lines() => (All + Optional).Split('\n')

@@ -1,24 +1,36 @@
+using System.Diagnostics;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
 
-/// <summary>
-/// What the library scan must know about Rx, whose use of time depends on the scheduler that it is given.
-/// </summary>
+/// <summary>Adapts warnings to Rx, whose use of time depends on the scheduler that it is given.</summary>
 internal static class RxRules
 {
+    private const string Namespace = "System.Reactive";
     private const string Replacement = "an Rx HistoricalScheduler that a sim.CreateTimer callback advances";
 
-    /// <summary>
-    /// Tells whether a type would make every subscription look like a real timer: the service locator, which can create
-    /// any scheduler, and the two schedulers that run work inline and sleep only if they are given a due time.
-    /// </summary>
-    public static bool IsPlumbing(Type type) => IsRx(type) && (type.DeclaringType ?? type).Name
-        is "CurrentPlatformEnlightenmentProvider" or "CurrentThreadScheduler" or "ImmediateScheduler";
+    /// <param name="hazard">What a probe found.</param>
+    /// <param name="method">Where it found it, starting with the namespace.</param>
+    public static Hazard? Review(Hazard hazard, string method) =>
+        !hazard.IsWallClock || !method.StartsWith(Namespace, StringComparison.Ordinal) ? hazard
+        : IsPlumbing(hazard) ? null
+        : hazard with { Replacement = Replacement };
 
-    public static Hazard Advise(Hazard hazard, Type foundIn) =>
-        IsRx(foundIn) && hazard.IsWallClock ? hazard with { Replacement = Replacement } : hazard;
-
-    private static bool IsRx(Type type) =>
-        type.Namespace?.StartsWith("System.Reactive.", StringComparison.Ordinal) == true;
+    // Every subscription runs on an inline scheduler, which stamps its queue and starts a monitor for clock changes.
+    // If work has a due time, the scheduler's sleep warns.
+    private static bool IsPlumbing(Hazard hazard)
+    {
+        var callers = new StackTrace().GetFrames()
+            .Select(frame => frame.GetMethod()?.DeclaringType)
+            .Where(type => type?.Namespace?.StartsWith(Namespace, StringComparison.Ordinal) == true)
+            .Select(type => (type!.DeclaringType ?? type).Name)
+            .Where(name => name is not ("StopwatchImpl" or "ConcurrencyAbstractionLayerImpl" or "DefaultSystemClock"
+                or "SystemClock"));
+        return callers.FirstOrDefault() switch
+        {
+            "PeriodicTimerSystemClockMonitor" => true,
+            "CurrentThreadScheduler" or "ImmediateScheduler" => hazard.Api == nameof(Stopwatch),
+            _ => false,
+        };
+    }
 }

@@ -19,7 +19,7 @@ internal static class Seeds
 
     private static readonly ConcurrentDictionary<uint, bool> Tainted = new();
     private static readonly ConditionalWeakTable<object, StrongBox<uint>> TaintedInstances = [];
-    private static readonly ConditionalWeakTable<object, StrongBox<bool>> UnseededSubclasses = [];
+    private static readonly ConcurrentDictionary<uint, bool> SubclassSeeds = new();
 
     private static readonly FieldInfo? Generator =
         typeof(Random).GetField("_impl", BindingFlags.Instance | BindingFlags.NonPublic);
@@ -28,27 +28,39 @@ internal static class Seeds
     private static int OpenMarks;
 
     [ThreadStatic]
-    private static int HazardCount;
+    private static int Taints;
 
     [ThreadStatic]
     private static uint? OfferedSeed;
 
     public static bool IsWatching => OpenMarks > 0;
 
+    /// <summary>Gets a number that changes whenever this thread reads a clock or random source outside a run.</summary>
+    public static int HazardCount => Taints;
+
     public static int Mark()
     {
         OpenMarks++;
-        return HazardCount;
+        return Taints;
     }
 
     /// <summary>Notes a hazard outside a simulation, which affects any value being computed between marks.</summary>
-    public static void Taint() => HazardCount++;
+    public static void Taint() => Taints++;
+
+    /// <summary>Does the same for the usual sources of a seed, cheaply enough for a library's hot paths.</summary>
+    public static void TaintIfSource(string member)
+    {
+        if (member is "DateTime.Now" or "DateTime.UtcNow" or "DateTimeOffset.Now" or "DateTimeOffset.UtcNow"
+            or "Environment.TickCount" or "Environment.TickCount64" or "Stopwatch.GetTimestamp" or "Guid.NewGuid"
+            or "Random.Shared" or "RandomNumberGenerator.GetInt32" or "RandomNumberGenerator.GetBytes")
+            Taint();
+    }
 
     /// <summary>Ends a mark, and tells whether the value depends on a hazard, directly or through a variable.</summary>
     public static bool Derive<T>(int mark, T value)
     {
         OpenMarks--;
-        if (HazardCount == mark)
+        if (Taints == mark)
             return !Tainted.IsEmpty && BitsOf(value) is { } known && Tainted.ContainsKey(known);
         if (Tainted.Count >= MaxRemembered)
             Tainted.Clear();
@@ -57,8 +69,17 @@ internal static class Seeds
         return true;
     }
 
-    /// <summary>Notes the seed of the instance that is about to be constructed.</summary>
-    public static void Offer<T>(T seed, bool isTainted) => OfferedSeed = isTainted ? BitsOf(seed) : null;
+    /// <summary>Notes the seed of the instance that is about to be constructed, if the member is a constructor.</summary>
+    public static bool TryOffer<T>(string member, T seed, bool isTainted)
+    {
+        if (member == "new Random")
+            OfferedSeed = isTainted ? BitsOf(seed) : null;
+        else if (member != "base.new Random")
+            return false;
+        else if (!isTainted && BitsOf(seed) is { } bits)
+            SubclassSeeds[bits] = true;
+        return true;
+    }
 
     /// <summary>Associates a new instance with the seed that was just offered.</summary>
     public static void Apply(object random)
@@ -68,22 +89,9 @@ internal static class Seeds
         OfferedSeed = null;
     }
 
-    /// <summary>Notes whether a subclass's constructor leaves the base class without a seed.</summary>
-    public static void Inherit(Random random, MethodBase? constructor)
-    {
-        while (constructor is not null && constructor.DeclaringType != typeof(Random))
-        {
-            constructor = MethodBodies.Of(constructor)
-                .Where(instruction => instruction.IsDirectCall)
-                .Select(instruction => instruction.Member as ConstructorInfo)
-                .FirstOrDefault(callee => callee?.DeclaringType?.IsAssignableTo(typeof(Random)) == true);
-        }
-
-        if (constructor?.GetParameters().Length == 0)
-            UnseededSubclasses.TryAdd(random, new(HasOverrides(random.GetType())));
-    }
-
-    public static Hazard? HazardOf(object? value)
+    /// <param name="value">The generator.</param>
+    /// <param name="member">The label of the member that is called, if it is known.</param>
+    public static Hazard? HazardOf(object? value, string member = "Random.Sample")
     {
         if (value is not Random random)
             return null;
@@ -94,21 +102,31 @@ internal static class Seeds
         if (TaintedInstances.TryGetValue(random, out var seed))
             return seed.Value == (uint?)Simulation.Current?.Seed ? null : VaryingSeed;
 
-        // A subclass with overrides may be an adapter for a seeded stream, and then the base generator never advances.
-        if (UnseededSubclasses.TryGetValue(random, out var hasOverrides))
-            return !hasOverrides.Value || HasAdvanced(random) ? NoSeed : null;
-
         // .NET uses xoshiro only when there is no seed: seeded instances must keep their historical sequence.
-        return Generator?.GetValue(random)?.GetType().Name == "XoshiroImpl" ? NoSeed : null;
+        var generator = Generator?.GetValue(random);
+        if (random.GetType() == typeof(Random))
+            return generator?.GetType().Name == "XoshiroImpl" ? NoSeed : null;
+
+        // A subclass always has a seed, which .NET draws itself unless a constructor passed one.
+        return PrivateFields.Get(generator, "_seed") is int own && !SubclassSeeds.ContainsKey((uint)own)
+            && (PrivateFields.Get(PrivateFields.Get(generator, "_prng"), "_inext") is > 0 || UsesBase(random, member))
+                ? NoSeed
+                : null;
     }
 
-    private static bool HasAdvanced(Random random) =>
-        PrivateFields.Get(PrivateFields.Get(Generator?.GetValue(random), "_prng"), "_inext") is > 0;
+    // A subclass may be an adapter for a seeded stream. Most inherited members then draw from its Sample.
+    private static bool UsesBase(Random random, string member)
+    {
+        var name = member[(member.LastIndexOf('.') + 1)..];
+        if (!member.StartsWith("base.", StringComparison.Ordinal) && Overrides(name.TrimEnd('(', ')')))
+            return false;
+        return name is "Next()" or "NextBytes" || member is "base.Random.Sample"
+            || !(Overrides("Sample") || (name is not ("Next" or "NextDouble" or "NextSingle") && Overrides("Next")));
 
-    private static bool HasOverrides(Type type) => type
-        .GetMethods(BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic)
-        .Where(method => method.DeclaringType != typeof(Random))
-        .Any(method => method.GetBaseDefinition().DeclaringType == typeof(Random));
+        bool Overrides(string method) => Array.Exists(
+            random.GetType().GetMember(method, BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic),
+            found => found.DeclaringType != typeof(Random));
+    }
 
     // Casting a long to a seed keeps its low 32 bits.
     private static uint? BitsOf<T>(T value) => value switch

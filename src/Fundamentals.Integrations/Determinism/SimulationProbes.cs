@@ -16,21 +16,38 @@ public static class SimulationProbes
     /// <summary>More members, in groups that a notebook pays for only once it mentions one of their words.</summary>
     public const string OptionalMembers = ProbedMembers.Optional;
 
-    /// <summary>The parameters of those members that take a timeout, seed, target, key size or padding.</summary>
-    public const string Parameters =
-        "timeout millisecondsTimeout milliseconds Seed obj keySizeInBits curve padding";
+    /// <summary>The parameters whose arguments decide whether one of those members is a hazard.</summary>
+    public const string Parameters = """
+        timeout millisecondsTimeout milliseconds cancellationToken Seed obj keySizeInBits curve padding paddingMode
+        saltSize s input format formats value path meth methodInfo con
+        """;
+
+    /// <summary>The class that libraries call instead of this one.</summary>
+    public const string LibraryProbes = "Fundamentals.Integrations.LibraryProbes";
+
+    /// <summary>What the probes look for, to complete "can't be checked for …".</summary>
+    public const string Purpose = "the wall clock or unseeded randomness in a simulation";
 
     /// <summary>
-    /// The assemblies and assembly name prefixes that are not scanned, besides the runtime's own: those that
-    /// <see cref="Members"/> covers, the course's own, and the labs' clients for real servers.
+    /// The libraries that get no probes because <see cref="Members"/> covers them, as it does the runtime's own: those
+    /// that come with the course, which a browser can't rewrite, and .NET's rate limiters.
     /// </summary>
     public const string KnownAssemblies = """
-        mscorlib netstandard Microsoft.CSharp Microsoft.Win32 Fundamentals Polly.Core Plotly MessagePack
-        System.IO.Hashing System.Threading.RateLimiting
-        OpenTelemetry Microsoft.Data.Sqlite Microsoft.AspNetCore Npgsql StackExchange.Redis Yarp
-        Microsoft.Extensions.Caching.Memory Microsoft.Extensions.Caching.Abstractions Microsoft.Extensions.Logging
-        Microsoft.Extensions.Caching.Hybrid
-        Microsoft.Extensions.DependencyInjection Microsoft.Extensions.Options Microsoft.Extensions.Primitives
+        Fundamentals Fundamentals.Charts Fundamentals.Exercises Fundamentals.Integrations
+        DynamicObj FSharp.Core Fable.Core Giraffe.ViewEngine Newtonsoft.Json Plotly.NET Plotly.NET.CSharp
+        MessagePack MessagePack.Annotations Microsoft.Bcl.AsyncInterfaces Microsoft.NET.StringTools
+        Microsoft.AspNetCore.Html.Abstractions Microsoft.DotNet.Interactive.Formatting
+        Microsoft.Data.Sqlite SQLitePCLRaw.batteries_v2 SQLitePCLRaw.core SQLitePCLRaw.provider.e_sqlite3
+        Microsoft.Extensions.Caching.Abstractions Microsoft.Extensions.Caching.Hybrid
+        Microsoft.Extensions.Caching.Memory Microsoft.Extensions.Configuration
+        Microsoft.Extensions.Configuration.Abstractions Microsoft.Extensions.Configuration.Binder
+        Microsoft.Extensions.Configuration.EnvironmentVariables Microsoft.Extensions.DependencyInjection
+        Microsoft.Extensions.DependencyInjection.Abstractions Microsoft.Extensions.Diagnostics.Abstractions
+        Microsoft.Extensions.Logging Microsoft.Extensions.Logging.Abstractions
+        Microsoft.Extensions.Logging.Configuration Microsoft.Extensions.Options
+        Microsoft.Extensions.Options.ConfigurationExtensions Microsoft.Extensions.Primitives
+        OpenTelemetry OpenTelemetry.Api OpenTelemetry.Api.ProviderBuilderExtensions Polly.Core System.IO.Hashing
+        System.Threading.RateLimiting
         """;
 
     /// <summary>Warns if simulated code is using the wall clock or unseeded randomness.</summary>
@@ -40,21 +57,9 @@ public static class SimulationProbes
     /// <param name="constructing">The type whose constructor or initializer uses the member, if any.</param>
     public static T Used<T>(T value, string member, string location, Type? constructing)
     {
-        if (value is null)
-            return value;
-        if (member is "Expression.Compile" or "LambdaExpression.Compile")
-            return (T)ExpressionProbes.AddTo(value, location);
-        if (value is Delegate created && member is "MethodInfo.CreateDelegate" or "Delegate.CreateDelegate"
-            or "Marshal.GetDelegateForFunctionPointer")
-            return (T)(object)DelegateProbes.AddTo(created, member, location);
-        if (value is CancellationTokenSource source && Hazards.SetsRealTimeout(member, source))
-            RealTimers.Remember(source);
-        if (member == "new Random")
-            Seeds.Apply(value);
         var site = new ProbeSite(location, constructing);
-        if (KeyHazards.IsAsymmetric(Hazards.TypeOf(member)) && KeyHazards.Generates(member, value))
-            site.Report(KeyHazards.FirstUse(member));
-        if (site.IsObserved)
+        value = Tracking.Observe(value, member, site);
+        if (value is not null && site.IsObserved)
             site.Report(Hazards.Of(member, value));
         return value;
     }
@@ -64,56 +69,7 @@ public static class SimulationProbes
     public static T UsedInChain<T>(this T value, string member, string location, Type? constructing) =>
         Used(value, member, location, constructing);
 
-    /// <summary>Warns if simulated code calls a library that uses the wall clock or unseeded randomness.</summary>
-    /// <param name="value">The receiver or the new object, which is returned; null for a static member.</param>
-    /// <param name="type">The type that declares the member.</param>
-    /// <param name="signature">
-    /// The method's name and each parameter as "name:Type", with "?" after the name if it is omitted. "|" separates
-    /// alternative names, "*" matches any name or any parameters, and the prefix "base." marks a non-virtual call.
-    /// </param>
-    /// <param name="location">The cell and line.</param>
-    /// <param name="constructing">The type whose constructor or initializer makes the call, if any.</param>
-    public static T Called<T>(T value, Type type, string signature, string location, Type? constructing)
-    {
-        ArgumentNullException.ThrowIfNull(type);
-        ArgumentNullException.ThrowIfNull(signature);
-        var isConstructor = signature.StartsWith(".ctor", StringComparison.Ordinal);
-        if (value is Random random && isConstructor)
-            Seeds.Inherit(random, LibraryCall.Find(type, signature)?.Method);
-
-        // No cell calls a compiled state machine's handlers, so they are judged when it is created or handed over.
-        var isCompiledNode = value is IStateMachine && (isConstructor || type == typeof(IStateMachine))
-            && LibraryAssemblies.Implement(value.GetType());
-        var site = new ProbeSite(location, isCompiledNode ? value!.GetType() : constructing);
-        if (isCompiledNode && isConstructor)
-            site.Report(LibraryCall.Find(typeof(IStateMachine), "* *")?.HazardOn(value));
-        if (!site.IsObserved)
-            return value;
-        if (value is Delegate callback && type.IsAssignableTo(typeof(Delegate)))
-            site.Report(LibraryCall.Of(callback.Method)?.HazardOn(callback.Target));
-        else if (LibraryAssemblies.Declare(type) || LibraryAssemblies.Implement(value?.GetType()))
-            site.Report(LibraryCall.Find(type, signature)?.HazardOn(value));
-        return value;
-    }
-
-    /// <summary>
-    /// Warns if simulated code gives a library an object that uses the wall clock or unseeded randomness.
-    /// </summary>
-    /// <inheritdoc cref="Called{T}(T, Type, string, string, Type)"/>
-    public static T Passed<T>(T value, Type type, string signature, string location, Type? constructing)
-    {
-        var site = new ProbeSite(location, constructing);
-        if (value is not null && site.IsObserved)
-            site.Report(Hazards.OfObject(value) ?? LibraryCall.Find(type, signature)?.HazardFrom(value));
-        return value;
-    }
-
-    /// <inheritdoc cref="Called{T}(T, Type, string, string, Type)"/>
-    [EditorBrowsable(EditorBrowsableState.Never)]
-    public static T CalledInChain<T>(this T value, Type type, string signature, string location, Type? constructing) =>
-        Called(value, type, signature, location, constructing);
-
-    /// <summary>Starts watching an expression that <see cref="Derived"/> or <see cref="Argument"/> ends.</summary>
+    /// <summary>Starts watching an expression that <see cref="Derived"/> or an argument's probe ends.</summary>
     public static int Mark() => Seeds.Mark();
 
     /// <summary>Remembers an integer computed from the wall clock or unseeded randomness, as a possible seed.</summary>
@@ -130,10 +86,16 @@ public static class SimulationProbes
     {
         var isUnseeded = Seeds.Derive(mark, value);
         var site = new ProbeSite(location, constructing);
-        if (member == "new Random")
-            Seeds.Offer(value, isUnseeded);
-        else if (site.IsObserved)
-            site.Report(Hazards.OfArgument(member, value));
+        if (!Seeds.TryOffer(member, value, isUnseeded) && (site.IsObserved || Tracking.IsEmit(member)))
+            site.Report(Hazards.OfArgument(member, value, site));
+        return value;
+    }
+
+    /// <inheritdoc cref="Argument{T}(int, T, string, string, Type)"/>
+    public static ReadOnlySpan<char> Argument(
+        int mark, ReadOnlySpan<char> value, string member, string location, Type? constructing)
+    {
+        Argument<string>(mark, value.ToString(), member, location, constructing);
         return value;
     }
 
@@ -151,7 +113,7 @@ public static class SimulationProbes
         ArgumentNullException.ThrowIfNull(method);
         ArgumentNullException.ThrowIfNull(wrap);
         var wrapper = wrap(method);
-        var first = MethodGroups.FirstWrapper(method, wrapper);
+        var first = MethodGroups.InCells.FirstWrapper(method, () => wrapper);
         return isCompared ? (T)first : wrapper;
     }
 

@@ -17,6 +17,17 @@ internal static class WaitHazards
         return null;
     }
 
+    /// <summary>Checks a task that simulated code polls or races, which may be a delay from before the run.</summary>
+    public static Hazard? OfTask(Task task) => task.GetType().Name switch
+    {
+        "DelayPromise" or "DelayPromiseWithCancellation" when RealTimers.Drive(task) => Hazards.OfTimer("Task.Delay"),
+        "TwoTaskWhenAnyPromise`1" or "CompleteOnInvokePromise`1" => AwaitedTask.FieldsOf(task.GetType())
+            .Select(field => field.GetValue(task))
+            .SelectMany(value => value as IEnumerable<Task?> ?? [value as Task]).OfType<Task>()
+            .Select(OfTask).FirstOrDefault(hazard => hazard is not null),
+        _ => null,
+    };
+
     public static Hazard? Of(string member, object result)
     {
         if (!HasTimeout)

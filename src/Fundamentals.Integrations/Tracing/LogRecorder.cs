@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.CompilerServices;
 using Fundamentals.Simulator;
 using Microsoft.Extensions.Logging;
 using OpenTelemetry;
@@ -9,6 +10,8 @@ namespace Fundamentals.Integrations;
 /// <summary>Keeps what a simulation's nodes and clients log, by way of OpenTelemetry, with virtual times.</summary>
 public sealed class LogRecorder : IDisposable
 {
+    private static readonly ConditionalWeakTable<object, object?> Loggers = [];
+
     private readonly Simulation _simulation;
     private readonly List<LogLine> _lines = [];
     private readonly ILoggerFactory _factory;
@@ -34,11 +37,15 @@ public sealed class LogRecorder : IDisposable
     {
         ArgumentException.ThrowIfNullOrEmpty(who);
         var log = _factory.CreateLogger(who);
+        Loggers.TryAdd(log, null);
         return span is null ? log : new LogOfSpan(this, log, span);
     }
 
     /// <summary>Stops recording. What was recorded stays.</summary>
     public void Dispose() => _factory.Dispose();
+
+    /// <summary>Tells whether a logger belongs to a recorder, which replaces its timestamps.</summary>
+    internal static bool Owns(object logger) => Loggers.TryGetValue(logger, out _);
 
     /// <summary>OpenTelemetry takes the trace from Activity.Current, which a node does not have: it does many things at a time.</summary>
     private sealed class LogOfSpan(LogRecorder recorder, ILogger log, Activity span) : ILogger

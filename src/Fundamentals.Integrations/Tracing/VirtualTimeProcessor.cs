@@ -15,12 +15,18 @@ internal sealed class VirtualTimeProcessor(Simulation simulation, Func<Activity,
     /// <summary>The name under which an activity keeps an end that is not now.</summary>
     public const string End = "virtual end";
 
+    private const string Started = "virtual start";
+
     private readonly RandomStream _random = simulation.Random("spans");
+
+    /// <summary>Tells whether an activity that has just started got its time and IDs from a simulation.</summary>
+    public static bool HasStarted(Activity activity) => activity.GetCustomProperty(Started) is not null;
 
     public override void OnStart(Activity data)
     {
         if (!belongs(data))
             return;
+        data.SetCustomProperty(Started, this);
         data.SetStartTime(simulation.GetUtcNow().UtcDateTime);
         if (data.ParentSpanId == default)
             TraceId(data) = Draw() + Draw();

@@ -7,7 +7,8 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// <summary>
 /// Probes a collection whose enumeration order can reach the results, unlike one that is sorted or counted.
 /// </summary>
-internal sealed class ProbeEnumerations(ProbeSet probes, ProbeCalls calls, SemanticModel model)
+internal sealed class ProbeEnumerations(
+    ProbeSet probes, ProbeCalls calls, SemanticModel model, HashSet<string> enumeratingCells)
 {
     private readonly HashSet<ISymbol> _followed = new(SymbolEqualityComparer.Default);
 
@@ -17,6 +18,13 @@ internal sealed class ProbeEnumerations(ProbeSet probes, ProbeCalls calls, Seman
         PassedOn,
         Used,
     }
+
+    /// <summary>Tells whether a method of LINQ or of a collection gives the same result in any order.</summary>
+    public static bool IgnoresOrder(string method) => method
+        is "Count" or "LongCount" or "Any" or "All" or "Sum" or "Average" or "Min" or "Max" or "Contains" or "Single"
+        or "SingleOrDefault" or "Order" or "OrderDescending" or "Sort" or "TryGetNonEnumeratedCount"
+        or "ToImmutableSortedSet" or "ToImmutableSortedDictionary" or "SetEquals" or "Overlaps" or "IsSubsetOf"
+        or "IsSupersetOf" or "IsProperSubsetOf" or "IsProperSupersetOf" or "ExceptWith" or "IntersectWith";
 
     /// <summary>
     /// Probes an expression, whose operation is given. The probe checks the type behind an interface.
@@ -40,41 +48,69 @@ internal sealed class ProbeEnumerations(ProbeSet probes, ProbeCalls calls, Seman
             Follow(value.Parent, isCopy),
         IPropertyReferenceOperation { Property.Name: "Keys" or "Values" } part => Follow(part, isCopy: true),
         IPropertyReferenceOperation { Property.IsIndexer: true } or IArrayElementReferenceOperation when isCopy =>
-            Order.Used,
+            IsKeyed(value.Type) ? Order.Ignored : Order.Used,
         IPropertyReferenceOperation => Order.Ignored,
         IForEachLoopOperation loop => IsCommutative(loop.Body) ? Order.Ignored : Order.Used,
-        IInvocationOperation call => FollowCall(call, isCopy),
-        IArgumentOperation { Parent: IInvocationOperation call } => FollowCall(call, isCopy),
-        IArgumentOperation { Parent: IObjectCreationOperation { Type.Name: var type } copy }
-            when IsCollection(copy.Type) =>
-            type is "List" or "Queue" or "Stack" ? Follow(copy, isCopy: true) : Order.Ignored,
-        ISpreadOperation { Parent: { } copy } => Follow(copy, isCopy: true),
+        IInvocationOperation call => FollowCall(call, isCopy, argument: null),
+        IArgumentOperation { Parent: IInvocationOperation call } argument => FollowCall(call, isCopy, argument),
+        IArgumentOperation { Parent: IObjectCreationOperation copy } when IsCollection(copy.Type) =>
+            KeepsOrder(copy.Type) ? Follow(copy, isCopy: true) : Order.Ignored,
+        IArgumentOperation argument when IsEnumeratedUnseen(argument) => Order.PassedOn,
+        ISpreadOperation { Parent: { } copy } => KeepsOrder(copy.Type) ? Follow(copy, isCopy: true) : Order.Ignored,
         IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } } when isCopy =>
             FollowVariable(local, value),
         _ => isCopy ? Order.PassedOn : Order.Ignored,
     };
 
-    private Order FollowCall(IInvocationOperation call, bool isCopy)
+    private Order FollowCall(IInvocationOperation call, bool isCopy, IArgumentOperation? argument)
     {
         var owner = call.TargetMethod.ContainingType;
         if (owner.SpecialType == SpecialType.System_String)
             return Order.Used;
         if (!IsCollection(owner) && owner.ContainingNamespace?.Name != "Linq")
-            return isCopy ? Order.PassedOn : Order.Ignored;
+            return isCopy || IsEnumeratedUnseen(argument) ? Order.PassedOn : Order.Ignored;
         return call.TargetMethod.Name switch
         {
             "First" or "FirstOrDefault" or "Last" or "LastOrDefault" or "ElementAt" or "ElementAtOrDefault" or "Take"
                 or "TakeWhile" or "TakeLast" or "Skip" or "SkipWhile" or "SkipLast" or "Aggregate" or "Zip" or "Chunk"
                 or "Index" or "IndexOf" or "SequenceEqual" or "GetEnumerator" or "ForEach" or "Dequeue" or "Pop" =>
                 Order.Used,
-            "Select" or "SelectMany" or "Where" or "Cast" or "OfType" or "Distinct" or "DistinctBy" or "Concat"
-                or "Append" or "Prepend" or "Reverse" or "GroupBy" or "Except" or "Intersect" or "Union"
-                or "AsEnumerable" or "ToList" or "ToArray" or "ToImmutableArray" or "ToImmutableList"
-                when !probes.IsUnordered(call.Type) => Follow(call, isCopy: true),
-            "AddRange" or "CopyTo" => IsSortedLater(call.Instance) ? Order.Ignored : Order.PassedOn,
-            _ => Order.Ignored,
+            "AddRange" or "CopyTo" or "UnionWith" => IsSortedLater(call.Instance) ? Order.Ignored : Order.PassedOn,
+            var name when IgnoresOrder(name) || HasNoTies(call) => Order.Ignored,
+
+            // A lookup or update, such as TryGetValue, takes no sequence.
+            _ when !IsSequence(argument?.Parameter?.OriginalDefinition.Type) && !IsSequence(call.Type) => Order.Ignored,
+            _ when !IsSequence(call.Type) => Order.PassedOn,
+            _ => KeepsOrder(call.Type) ? Follow(call, isCopy: true) : Order.Ignored,
         };
     }
+
+    // Sorting is stable, so elements with equal sort keys keep their order. A dictionary's keys are distinct.
+    private static bool HasNoTies(IInvocationOperation call) =>
+        call.TargetMethod.Name is "OrderBy" or "OrderByDescending" or "ThenBy" or "ThenByDescending" or "MinBy" or "MaxBy"
+        && call.Arguments[1].Descendants().OfType<IReturnOperation>().ToList() is [{ ReturnedValue: { } key }]
+        && (key is ITupleOperation tuple ? tuple.Elements.Any(IsUnique) : IsUnique(key));
+
+    private static bool IsUnique(IOperation key) => key is IParameterReferenceOperation
+        or IPropertyReferenceOperation { Property.Name: "Key", Instance: IParameterReferenceOperation };
+
+    // A cell that was compiled with these probes reports its own enumerations, but other code does not.
+    private bool IsEnumeratedUnseen(IArgumentOperation? argument) =>
+        argument?.Parameter is { ContainingSymbol: var callee } parameter
+        && callee.ContainingAssembly?.Name is { } assembly
+        && assembly != model.Compilation.AssemblyName && !enumeratingCells.Contains(assembly)
+        && (callee.Name.Contains("Serialize", StringComparison.Ordinal)
+            || (parameter.OriginalDefinition.Type is var type && type.TypeKind == TypeKind.Interface && IsSequence(type)));
+
+    // The next use of another hash-ordered collection has its own probe.
+    private bool KeepsOrder(ITypeSymbol? copy) =>
+        !probes.IsUnordered(copy) && copy?.Name.Contains("Sorted", StringComparison.Ordinal) != true;
+
+    private static bool IsKeyed(ITypeSymbol? type) =>
+        type?.Name is { } name && (name.EndsWith("Dictionary", StringComparison.Ordinal) || name == "ILookup");
+
+    private static bool IsSequence(ITypeSymbol? type) => type is { SpecialType: not SpecialType.System_String }
+        && type.AllInterfaces.Prepend(type).Any(contract => contract.Name == nameof(System.Collections.IEnumerable));
 
     private Order FollowVariable(ISymbol variable, IOperation scope)
     {

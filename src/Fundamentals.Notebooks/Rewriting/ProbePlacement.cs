@@ -7,8 +7,6 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// <summary>Fits a plan's probes to the form of a use, so that each receives the value it expects.</summary>
 internal sealed class ProbePlacement(ProbeSet probes, ProbeCalls calls)
 {
-    public const string NoValue = "(object)null";
-
     public void Place(ProbedUse use, ProbePlan plan)
     {
         if (use.Operation is IMethodReferenceOperation)
@@ -45,8 +43,6 @@ internal sealed class ProbePlacement(ProbeSet probes, ProbeCalls calls)
 
     private void PlaceOnReceiver(ProbedUse use, Probe probe)
     {
-        // A library's method may mutate a struct, so it must not run on a copy.
-        var isCompiled = probe.Method == "Called";
         switch (use.Receiver)
         {
             case IInstanceReferenceOperation self:
@@ -54,12 +50,8 @@ internal sealed class ProbePlacement(ProbeSet probes, ProbeCalls calls)
                     && self.Type is not INamedTypeSymbol { IsScriptClass: true })
                     calls.After(use, probe.On("this"));
                 break;
-            case { Type.IsRefLikeType: false } value
-                when (value.Type.IsReferenceType || !isCompiled) && !IsTargetTyped(value.Syntax):
+            case { Type.IsRefLikeType: false } value when !IsTargetTyped(value.Syntax):
                 calls.Around(value.Syntax, probe);
-                break;
-            case var _ when isCompiled:
-                calls.After(use, probe.On(NoValue));
                 break;
         }
     }

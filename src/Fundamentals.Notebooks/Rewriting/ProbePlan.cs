@@ -42,71 +42,26 @@ internal sealed record ProbePlan(Probe? Receiver, Probe? Argument, Probe? Result
     /// <summary>Plans the probes for a listed member; null if it isn't listed.</summary>
     public static ProbePlan? ForListed(ProbedUse use, ProbeSet probes)
     {
-        var hasArgument = use.Parameters.Any(probes.Contains);
-        var outcome = hasArgument ? Label("outcome") : null;
-        var argument = hasArgument ? outcome ?? Label("argument") : null;
+        var isCreation = use.Member.Name == ".ctor";
         var hasInitializer = use.Operation is IObjectCreationOperation { Initializer: not null };
-        var bare = !use.Parameters.Any() && !hasInitializer && Label("bare") is { } name ? name + "()" : null;
-        var receiver = Label("receiver") ?? (use.Receiver is null ? null : bare);
-        var result = use.Member.Name == ".ctor"
-            ? Label("new") ?? bare
-            : outcome ?? Label("result") ?? (use.Member.IsStatic ? Label("static") ?? bare : null);
-        if (use.IsAssigned || (receiver ?? argument ?? result) is null)
+        var shape = new UseShape(
+            IsConstructor: isCreation,
+            use.Member.IsStatic,
+            HasReceiver: use.Receiver is not null && !isCreation,
+            IsBare: !use.Parameters.Any() && !hasInitializer,
+            HasListedParameter: use.Parameters.Any(probes.Contains),
+            use.IsAssigned,
+            IsBaseCall: use.Receiver?.Syntax is BaseExpressionSyntax || use.Syntax is not ExpressionSyntax);
+        if (ProbeLabels.For(shape, kind => probes.LabelOf(kind, use.Member)) is not { } labels)
             return null;
-        var tracked = Call("Argument", argument) is { } call ? call with { Leading = $"{probes.Target}.Mark()," } : null;
-        return new(Call("Used", receiver), tracked, Call("Used", result));
 
-        string? Label(string kind) => probes.LabelOf(kind, use.Member);
+        // The call of a base constructor is not an expression, so it has no result to wrap.
+        return new(
+            Call("Used", labels.Receiver),
+            Call("Argument", labels.Argument) is { } call ? call with { Leading = $"{probes.Target}.Mark()," } : null,
+            Call("Used", use.Syntax is ExpressionSyntax ? labels.Result : null));
 
         Probe? Call(string method, string? label) =>
             label is null ? null : Probe.At(use.Syntax, probes.Target, method, $"\"{label}\"");
-    }
-
-    /// <summary>Plans a call that names the member by its type and signature, for the probe to inspect.</summary>
-    public static ProbePlan? ForCompiled(ProbedUse use, ProbeSet probes)
-    {
-        var type = use.Member.ContainingType;
-        if (type.TypeKind == TypeKind.Delegate
-            || Call(use.Syntax, probes, "Called", type, SignatureOf(use)) is not { } called)
-            return null;
-        if (use.Member.Name != ".ctor")
-            return new(called, null, null);
-        return type.IsRefLikeType ? null : new(null, null, called);
-    }
-
-    /// <summary>Creates a probe that is told a type and a signature; null if the type cannot be named.</summary>
-    public static Probe? Call(SyntaxNode at, ProbeSet probes, string probe, INamedTypeSymbol type, string signature)
-    {
-        var definition = type.OriginalDefinition;
-        if (!definition.CanBeReferencedByName)
-            return null;
-        var name = ProbeCalls.NameOf(definition.IsGenericType ? definition.ConstructUnboundGenericType() : definition);
-        return Probe.At(at, probes.Target, probe, $"typeof({name}),\"{signature}\"");
-    }
-
-    public static string SignatureOf(ProbedUse use)
-    {
-        var prefix = use.Receiver?.Syntax is BaseExpressionSyntax ? "base." : "";
-        if (use.Member is IPropertySymbol property)
-        {
-            var reads = !use.IsAssigned || use.Operation.Parent is not ISimpleAssignmentOperation;
-            var writes = use.IsAssigned || use.Operation.Parent is IIncrementOrDecrementOperation;
-            IMethodSymbol?[] accessors = [reads ? property.GetMethod : null, writes ? property.SetMethod : null];
-            return $"{prefix}{string.Join('|', accessors.OfType<IMethodSymbol>().Select(method => method.Name))} *";
-        }
-
-        var omitted = use.Arguments
-            .Where(argument => argument.ArgumentKind == ArgumentKind.DefaultValue
-                || argument.Value.ConstantValue is { HasValue: true, Value: null })
-            .Select(argument => argument.Parameter?.Name);
-        return prefix + SignatureOf((IMethodSymbol)use.Member, [.. omitted]);
-    }
-
-    // Parameter names and simple type names are spelled the same in reflection. "?" marks an omitted argument.
-    public static string SignatureOf(IMethodSymbol method, params string?[] omitted)
-    {
-        var names = (method.ReducedFrom ?? method).Parameters.Select(parameter =>
-            $"{parameter.Name}{(omitted.Contains(parameter.Name) ? "?" : "")}:{parameter.Type.MetadataName}");
-        return string.Join(' ', names.Prepend(method.MetadataName));
     }
 }

@@ -4,33 +4,26 @@ using Microsoft.CodeAnalysis.Operations;
 
 namespace Fundamentals.Notebooks.Rewriting;
 
-/// <summary>How much of a cell is probed. Each level includes the ones before it.</summary>
-internal enum ProbeDepth
-{
-    None,
-    Listed,
-    Libraries,
-    IndirectCalls,
-}
-
 /// <summary>Finds the code in one cell that a <see cref="ProbeSet"/> wants to observe, and wraps it in probes.</summary>
 /// <remarks>
-/// Listed members go through <c>Used</c> and <c>Argument</c>, calls into libraries through <c>Called</c> and
-/// <c>Passed</c>, method groups through <c>Deferred</c>, integers computed from any of these through <c>Derived</c>,
-/// and the task in <c>_ = task</c> through <c>Discarded</c>. Each returns its value.
+/// Listed members go through <c>Used</c> and <c>Argument</c>, method groups through <c>Deferred</c>, integers computed
+/// from any of these through <c>Derived</c>, and the task in <c>_ = task</c> through <c>Discarded</c>. Each returns its
+/// value.
 /// </remarks>
 internal sealed class ProbeWriter
 {
     private readonly ProbeSet _probes;
     private readonly Lazy<SemanticModel> _model;
-    private readonly Func<string, bool> _isListedType;
-    private readonly ProbeDepth _depth;
+    private readonly HashSet<string> _enumeratingCells;
     private readonly ProbeCalls _calls;
     private readonly ProbePlacement _placement;
 
-    public ProbeWriter(ProbeSet probes, Lazy<SemanticModel> model, Func<string, bool> isListedType, ProbeDepth depth)
+    /// <param name="probes">What to observe.</param>
+    /// <param name="model">The cell's meaning.</param>
+    /// <param name="enumeratingCells">The assemblies of the earlier cells whose enumerations have probes.</param>
+    public ProbeWriter(ProbeSet probes, Lazy<SemanticModel> model, HashSet<string> enumeratingCells)
     {
-        (_probes, _model, _isListedType, _depth) = (probes, model, isListedType, depth);
+        (_probes, _model, _enumeratingCells) = (probes, model, enumeratingCells);
         _calls = new ProbeCalls(probes.Target, model);
         _placement = new ProbePlacement(probes, _calls);
     }
@@ -38,24 +31,23 @@ internal sealed class ProbeWriter
     /// <summary>Gets the code that <see cref="Write"/> has wrapped.</summary>
     public IEnumerable<SyntaxNode> Sites => _calls.Sites;
 
-    private bool HasLibraries => _depth >= ProbeDepth.Libraries;
-
-    private bool ProbesIndirectCalls => _depth == ProbeDepth.IndirectCalls;
-
     /// <summary>Computes the edits for one cell, binding it only where its syntax suggests a match.</summary>
-    /// <param name="root">The cell.</param>
-    /// <param name="wanted">The sites of probes that did not compile. Those left without one are reported.</param>
-    public TextEdits Write(SyntaxNode root, IEnumerable<SyntaxNode> wanted)
+    public TextEdits Write(SyntaxNode root)
     {
-        if (_depth != ProbeDepth.None)
-            ProbeUses(root);
-        if (!_calls.IsEmpty)
-        {
-            foreach (var variable in root.DescendantNodes().OfType<VariableDeclaratorSyntax>())
-                ProbeVariable(variable);
-        }
+        ProbeUses(root);
+        if (_probes.ProbesEnumerations)
+            ProbeEnumerations(root);
+        if (_calls.IsEmpty)
+            return new TextEdits();
+        foreach (var variable in root.DescendantNodes().OfType<VariableDeclaratorSyntax>())
+            ProbeVariable(variable);
+        return _calls.ToEdits(root);
+    }
 
-        foreach (var site in wanted.Except(Sites).ToList())
+    /// <summary>Computes edits that only report the code around some sites, whose probes did not compile.</summary>
+    public TextEdits ReportAsUnprobed(SyntaxNode root, IEnumerable<SyntaxNode> sites)
+    {
+        foreach (var site in sites.Distinct())
             _calls.AtEnclosingCode(site, Used(site, "unprobed.Statement").On("0"));
         return _calls.IsEmpty ? new TextEdits() : _calls.ToEdits(root);
     }
@@ -63,43 +55,34 @@ internal sealed class ProbeWriter
     private void ProbeUses(SyntaxNode root)
     {
         var mayConstruct = MayConstruct(root);
-        var bindsAllNames = HasLibraries || _probes.ProbesNativeCalls;
         foreach (var node in root.DescendantNodes())
         {
-            if (node is SimpleNameSyntax name && (bindsAllNames || _probes.MayContain(name)))
+            if (node is SimpleNameSyntax name && (_probes.NeedsAllNames || _probes.MayContain(name)))
                 ProbeMember(name);
-            else if (HasLibraries && node is ElementAccessExpressionSyntax or ElementBindingExpressionSyntax)
-                ProbeUse(node);
             else if (node is ObjectCreationExpressionSyntax creation && MayConstruct(creation.Type))
                 ProbeUse(creation);
-            else if (node is ImplicitObjectCreationExpressionSyntax && mayConstruct)
+            else if (mayConstruct && node is ImplicitObjectCreationExpressionSyntax or ConstructorInitializerSyntax
+                or PrimaryConstructorBaseTypeSyntax)
                 ProbeUse(node);
             else if (node is AssignmentExpressionSyntax { Left: IdentifierNameSyntax { Identifier.Text: "_" } } discard)
                 ProbeDiscard(discard);
+            else if (node is FunctionPointerTypeSyntax)
+                _calls.AtEnclosingCode(node, Used(node, "extern.a function pointer").On("0"));
         }
-
-        if (ProbesIndirectCalls || _probes.ProbesEnumerations)
-            ProbeExpressions(root);
     }
 
-    private void ProbeExpressions(SyntaxNode root)
+    private void ProbeEnumerations(SyntaxNode root)
     {
-        var indirectCalls = new ProbeIndirectCalls(_probes, _calls, _model.Value);
-        var enumerations = new ProbeEnumerations(_probes, _calls, _model.Value);
+        var enumerations = new ProbeEnumerations(_probes, _calls, _model.Value, _enumeratingCells);
         foreach (var expression in root.DescendantNodes().OfType<ExpressionSyntax>())
         {
-            if (_model.Value.GetOperation(expression) is not { IsImplicit: false } value
-                || DataAround(value) is not null)
-                continue;
-            if (ProbesIndirectCalls)
-                indirectCalls.Visit(value);
-            if (_probes.ProbesEnumerations)
+            if (_model.Value.GetOperation(expression) is { IsImplicit: false } value && DataAround(value) is null)
                 enumerations.Visit(value);
         }
     }
 
-    private bool MayConstruct(SyntaxNode code) => HasLibraries || code.DescendantTokens().Any(token =>
-        _isListedType(token.ValueText) && token.Parent?.Parent is not MemberAccessExpressionSyntax);
+    private bool MayConstruct(SyntaxNode code) => _probes.NeedsAllNames || code.DescendantTokens().Any(token =>
+        _probes.IsConstructor(token.ValueText) && token.Parent?.Parent is not MemberAccessExpressionSyntax);
 
     private void ProbeMember(SimpleNameSyntax name)
     {
@@ -108,7 +91,7 @@ internal sealed class ProbeWriter
         var member = (operation as IDynamicInvocationOperation)?.Operation ?? operation;
         if (member is not IDynamicMemberReferenceOperation { Instance: { Type: IDynamicTypeSymbol } receiver } dynamic)
             ProbeUse(syntax);
-        else if (HasLibraries || _probes.IsInstanceMember(dynamic.MemberName))
+        else if (_probes.NeedsAllNames || _probes.IsInstanceMember(dynamic.MemberName))
             _placement.PlaceOnDynamic(receiver.Syntax, Used(syntax, $"dynamic.{dynamic.MemberName}"));
     }
 
@@ -120,36 +103,22 @@ internal sealed class ProbeWriter
             ProbeQuery(data, use);
         else if (use.Operation is IDynamicInvocationOperation unbound && NeedsArguments(use.Member) is { } label)
             ProbeUnbound(unbound, label);
-        else if (use.Member is IMethodSymbol { IsExtern: true } && _probes.ProbesNativeCalls)
+        else if (use.Member is IMethodSymbol { IsExtern: true, Locations: [{ IsInSource: true }] }
+            && _probes.ProbesNativeCalls)
             _placement.PlaceAfter(use, Used(syntax, $"extern.{use.Member.Name}"));
         else if (ProbePlan.ForListed(use, _probes) is { } plan)
             _placement.Place(use, plan);
-        else if (IsCompiled(use.Member) && ProbePlan.ForCompiled(use, _probes) is { } call)
-            ProbeCompiled(use, call);
     }
 
     private string? NeedsArguments(ISymbol member) =>
-        _probes.LabelOf("outcome", member) ?? _probes.LabelOf("argument", member);
+        _probes.LabelOf("outcome", member)
+        ?? (_probes.LabelOf("static", member) is null ? _probes.LabelOf("argument", member) : null);
 
     // The overload is chosen at run time, so no argument is known to be the timeout or the key.
     private void ProbeUnbound(IDynamicInvocationOperation call, string label)
     {
         if (call.Arguments.FirstOrDefault(argument => argument.Type is IDynamicTypeSymbol) is { } value)
             _placement.PlaceOnDynamic(value.Syntax, Used(call.Syntax, $"unbound.{label}"));
-    }
-
-    private void ProbeCompiled(ProbedUse use, ProbePlan plan)
-    {
-        _placement.Place(use, plan);
-
-        // The library uses what it is given where no probe can see it.
-        foreach (var argument in use.Arguments)
-        {
-            if (argument is { Parameter.RefKind: RefKind.None, Value.Syntax: IdentifierNameSyntax value }
-                && (!ProbesIndirectCalls || argument.Value.Type?.IsValueType == true)
-                && _probes.IsReceiver(argument.Value.Type))
-                _calls.Around(value, Used(value, "argument.Passed"));
-        }
     }
 
     // A query provider must get its expression tree unchanged, so the probe follows the operator that takes the tree.
@@ -177,11 +146,6 @@ internal sealed class ProbeWriter
                 is >= SpecialType.System_Int32 and <= SpecialType.System_UInt64)
             _calls.Around(value, new Probe(_probes.Target, "Derived", "", $"{_probes.Target}.Mark(),"));
     }
-
-    // Besides libraries, the constructor of a cell's subclass of a listed type, which makes an unseen call to its base.
-    private bool IsCompiled(ISymbol member) => member.ContainingType.Locations is [{ IsInMetadata: true }, ..]
-        ? HasLibraries && _probes.IsLibrary(member.ContainingAssembly.Name)
-        : member.Name == ".ctor" && member.ContainingType.BaseType is { } baseType && _isListedType(baseType.Name);
 
     private ProbedUse? Bind(SyntaxNode node) =>
         ProbedUse.Of(_model.Value.GetOperation(node), _model.Value) is { Member.ContainingType: not null } use

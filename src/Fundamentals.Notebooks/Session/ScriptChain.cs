@@ -141,6 +141,8 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
         _compiled = number;
         _last = compilation;
         _probes.Observe(compilation, part.References);
+        if (_probes.Probes is { } probes)
+            loadContext.Libraries?.Start(probes);
         if (_submissions.Length < number + 2)
             Array.Resize(ref _submissions, _submissions.Length * 2);
         // Comments or using directives alone: nothing to run, but the names hold from here on.

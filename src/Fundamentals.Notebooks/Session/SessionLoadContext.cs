@@ -5,7 +5,7 @@ namespace Fundamentals.Notebooks.Session;
 
 /// <summary>
 /// Where a session's assemblies live: the cells themselves and what they refer to with <c>#r</c>. What the host has
-/// loaded already is shared, so that a type is one type on both sides.
+/// loaded already is shared, so that a type is one type on both sides, except for libraries that get probes.
 /// </summary>
 /// <remarks>
 /// Files are read, not mapped: a build may replace one while a session runs, and writing over a mapped file would end
@@ -20,6 +20,9 @@ internal sealed class SessionLoadContext() : AssemblyLoadContext("C# session")
 
     /// <summary>Gets or sets the sink of the session's cell that started last, for what belongs to no cell in particular.</summary>
     public OutputSink? LatestSink { get; set; }
+
+    /// <summary>Gets what adds probes to libraries; null if they all load unchanged.</summary>
+    public ProbedLibraries? Libraries { get; init; }
 
     /// <summary>Makes an assembly, and the assemblies and native libraries beside it unless said otherwise, loadable.</summary>
     public void AddFile(string path, bool withFolder = true)
@@ -56,14 +59,19 @@ internal sealed class SessionLoadContext() : AssemblyLoadContext("C# session")
 
     protected override Assembly? Load(AssemblyName assemblyName)
     {
-        if (Find(assemblyName.Name!) is not { } path || HostHas(assemblyName))
+        var shared = HostHas(assemblyName) ? HostAssemblies.Value[assemblyName.Name!] : null;
+        if ((shared ?? Find(assemblyName.Name!)) is not { } path)
             return null;
-        using var image = new MemoryStream(File.ReadAllBytes(path));
-        var symbolsPath = Path.ChangeExtension(path, ".pdb");
-        if (!File.Exists(symbolsPath))
-            return LoadFromStream(image);
-        using var symbols = new MemoryStream(File.ReadAllBytes(symbolsPath));
-        return LoadFromStream(image, symbols);
+        var image = Libraries?.Read(assemblyName.Name!, path, name => Find(name) ?? HostAssemblies.Value.GetValueOrDefault(name))
+            ?? (shared is null ? AssemblyImage.Read(path) : null);
+        return image is null ? null : Load(image);
+    }
+
+    private Assembly Load(AssemblyImage image)
+    {
+        using var code = new MemoryStream(image.Code);
+        using var symbols = image.Symbols is null ? null : new MemoryStream(image.Symbols);
+        return LoadFromStream(code, symbols);
     }
 
     protected override nint LoadUnmanagedDll(string unmanagedDllName)

@@ -1,3 +1,4 @@
+using Chapters.Tests.Determinism;
 using System.Net;
 
 namespace Chapters.Tests.Live;

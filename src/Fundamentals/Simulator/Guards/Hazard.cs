@@ -11,8 +11,6 @@ internal sealed record Hazard(string Api, string Problem, string Replacement)
 
     public bool IsWallClock => Problem == OnWallClock;
 
-    public bool IsUnseeded => Problem == IgnoresSeed;
-
     public static Hazard WallClock(string api, string replacement) => new(api, OnWallClock, replacement);
 
     public static Hazard Unseeded(string api, string replacement) => new(api, IgnoresSeed, replacement);

@@ -30,10 +30,12 @@ internal sealed class WarningLog
             _messages.Add(message);
     }
 
+    public bool Has(Hazard hazard) => _causes.Contains(hazard.Api);
+
     public void Add(Hazard hazard, string location)
     {
         Nondeterminism ??= hazard.Api;
-        if (!_causes.Contains(hazard.Api))
+        if (!Has(hazard))
             Add(hazard.Api, hazard.Describe(location));
     }
 }

@@ -1,6 +1,4 @@
-using Fundamentals.Notebooks.Display;
-
-namespace Chapters.Tests;
+namespace Chapters.Tests.Determinism;
 
 public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixture<SessionWithTheCourse>, IAsyncLifetime
 {
@@ -225,7 +223,11 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             ("the key that SymmetricAlgorithm.Key generates", "_ = Aes.Create().Key;"),
             ("the IV that SymmetricAlgorithm.CreateEncryptor() generates",
                 "var aes = Aes.Create(); aes.Key = new byte[16]; aes.CreateEncryptor();"),
-            ("the key that new HMACSHA256() generates", "new HMACSHA256();"));
+            ("the key that new HMACSHA256() generates", "new HMACSHA256();"),
+            ("AsymmetricAlgorithm.ExportEncryptedPkcs8PrivateKey", "issued.ExportEncryptedPkcs8PrivateKey("
+                + "\"secret\", new(PbeEncryptionAlgorithm.Aes128Cbc, HashAlgorithmName.SHA256, 1));"),
+            ("ISO 10126 padding", "var aes = Aes.Create(); aes.Key = new byte[16]; "
+                + "aes.EncryptEcb(new byte[1], PaddingMode.ISO10126);"));
     }
 
     [Fact]
@@ -284,44 +286,52 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
     }
 
     [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task Run_RealPackages_WarnOfRxTimersButNotOfJson()
+    public async Task Run_HiddenClocksAndIds_Warn()
     {
-        var references = string.Concat(
-            from name in "System.Reactive Newtonsoft.Json".Split(' ')
-            select $"#r \"{Path.Combine(AppContext.BaseDirectory, name)}.dll\"\n");
-        Assert.Equal("", await RunAsync(references + """
-            using System.Reactive.Linq;
-            using Newtonsoft.Json;
-            var ticks = Observable.Interval(hour);
+        Assert.Equal("", await RunAsync("""
+            using System.IO.Compression;
+            using System.Reflection.Emit;
+            using Microsoft.Extensions.Internal;
+            var ticker = new System.Timers.Timer(hour);
+            ITimer alarm = new Timer(_ => { });
+            ISystemClock systemClock = new SystemClock();
+            unsafe Guid ThroughPointer() { delegate*<Guid> create = &Guid.NewGuid; return create(); }
             Simulate(async (sim, ann) =>
             {
-                var json = JsonConvert.SerializeObject(new Sku("tea"));
-                JsonConvert.DeserializeObject<Sku>(json);
-                _ = (string)Newtonsoft.Json.Linq.JObject.Parse(json)["Name"];
-                var scheduler = new System.Reactive.Concurrency.HistoricalScheduler();
-                Observable.Interval(hour, scheduler).Where(tick => tick > 0).Subscribe(_ => { });
-                scheduler.AdvanceBy(hour);
+                File.ReadAllText("setup.csx");
+                sim.CreateTimer(_ => { }, null, hour, hour).Change(hour, hour);
+                new MultipartFormDataContent("boundary");
             });
             """));
 
-        Assert.Equal(
-            "Warning: Cell 2, line 1: Timer in ObservableExtensions.Subscribe runs on the wall clock, not on virtual "
-            + "time, so the results may be wrong. In a simulation, use an Rx HistoricalScheduler that a "
-            + "sim.CreateTimer callback advances.\n",
-            await RunAsync(EverydayCode.Simulate("ticks.Subscribe(_ => { });")));
+        await AssertWarnsOfAsync(
+            ("Timer", "ticker.Enabled = true;"),
+            ("Timer", "alarm.Change(hour, hour);"),
+            ("SystemClock", "_ = systemClock.UtcNow;"),
+            ("ZipArchive.CreateEntry", "new ZipArchive(new MemoryStream(), ZipArchiveMode.Create).CreateEntry(\"a\");"),
+            ("the boundary of new MultipartFormDataContent", "new MultipartFormDataContent();"),
+            ("Cookie", "_ = new System.Net.Cookie().TimeStamp;"),
+            ("Socket", "_ = System.Net.Sockets.Socket.OSSupportsIPv4;"),
+            ("TransactionScope", "using System.Transactions.TransactionScope scope = new();"),
+            ("DateAndTime", "_ = Microsoft.VisualBasic.DateAndTime.Timer;"),
+            ("/dev/urandom", "try { new FileStream(\"/dev/urandom\", FileMode.Open).Dispose(); } catch { }"),
+            ("the native code behind a function pointer", "ThroughPointer();"),
+            ("the emitted call of Guid.NewGuid", "new DynamicMethod(\"Create\", typeof(Guid), []).GetILGenerator()"
+                + ".Emit(OpCodes.Call, typeof(Guid).GetMethod(\"NewGuid\"));"));
     }
 
     [Fact]
-    public async Task Run_CallsIntoACompiledLibrary_WarnUnlessItWasGivenAReplacement()
+    public async Task Run_OpenTelemetryLogger_WarnsUnlessItIsTheSimulations()
     {
-        using var folder = new TemporaryFolder();
-        Assert.Equal("", await RunAsync($"#r \"{CompiledLibrary.Write(folder.Path)}\"\n{CompiledLibrary.Safe}"));
+        var libraries = Path.Combine(Book.Root, "artifacts", "bin", "Fundamentals.Exercises");
+        Assert.Equal("", await RunAsync($$"""
+            #r "{{Path.Combine(libraries, "Microsoft.Extensions.Logging.dll")}}"
+            using Microsoft.Extensions.Logging;
+            var log = LoggerFactory.Create(logging => logging.AddOpenTelemetry()).CreateLogger<Sku>();
+            Simulate(async (sim, ann) => sim.RecordLogs().Of("ann").LogInformation("Paid"));
+            """));
 
-        await AssertWarnsOfAsync(CompiledLibrary.Hazards);
-        Assert.StartsWith(
-            "Warning: Cell 2, line 1: Guid.NewGuid in this IStateMachine ignores",
-            await RunAsync("new Simulation(1).AddNode(\"shop\", () => new Register());"));
+        await AssertWarnsOfAsync(("the timestamp of an OpenTelemetry log record", "log.LogInformation(\"Paid\");"));
     }
 
     // A cell whose probes do not compile loses them, so one warning shows that all of these do.
@@ -357,14 +367,8 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             }
             """));
 
-    private async Task AssertWarnsOfAsync(params (string Api, string Script)[] hazards) =>
-        EverydayCode.AssertWarnsOf(hazards, await RunAsync(EverydayCode.CellOf(hazards)));
+    private Task AssertWarnsOfAsync(params (string Api, string Script)[] hazards) =>
+        course.Session.AssertWarnsOfAsync(hazards);
 
-    private async Task<string> RunAsync(string code)
-    {
-        List<CellOutput> outputs = [];
-        var result = await course.Session.RunAsync(code, 2, outputs.Add).WaitAsync(Patience.Limit);
-        return string.Concat(outputs.OfType<StreamOutput>().Select(output => output.Text))
-            + string.Join('\n', result.Error?.Traceback ?? []);
-    }
+    private Task<string> RunAsync(string code) => course.Session.TextOfAsync(code);
 }

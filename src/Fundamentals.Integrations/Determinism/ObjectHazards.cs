@@ -6,7 +6,7 @@ namespace Fundamentals.Integrations;
 
 /// <summary>Recognizes .NET objects that use the wall clock internally, where no probe can reach.</summary>
 /// <remarks>Uses reflection, because the state is private and the browser does not ship all these libraries.</remarks>
-internal static class LibraryHazards
+internal static class ObjectHazards
 {
     public const string RateLimiting = "System.Threading.RateLimiting";
 
@@ -26,12 +26,38 @@ internal static class LibraryHazards
             : null;
     }
 
-    // A span that was given no start time has just taken it from the wall clock.
-    public static Hazard? OfSpan(string member, object span) =>
-        span is Activity { StartTimeUtc: var start }
-        && start != Simulation.Current?.GetUtcNow().UtcDateTime
-        && (DateTime.UtcNow - start).Duration() < TimeSpan.FromMinutes(1)
-            ? Hazard.WallClock(member, "SpanRecorder.Start, or start and end times from sim.GetUtcNow()")
+    public static Hazard? OfSpan(string member, object value) => value switch
+    {
+        Activity span when member is not "Activity.AddException" => VirtualTimeProcessor.HasStarted(span)
+            ? null
+            : Hazard.WallClock(member, "SpanRecorder.Start, or sim.RecordSpans with the name of the ActivitySource"),
+        Activity span => span.Events.Any() ? OfSpan(member, span.Events.Last()) : null,
+
+        // An event that was given no timestamp has just taken one from the wall clock.
+        ActivityEvent { Timestamp: var time } when time != Simulation.Current?.GetUtcNow()
+            && (DateTimeOffset.UtcNow - time).Duration() < TimeSpan.FromMinutes(1) =>
+            Hazard.WallClock(member, "a timestamp from sim.GetUtcNow()"),
+        _ => null,
+    };
+
+    public static Hazard? OfLogger(object logger) =>
+        PrivateFields.Get(logger, "_logger") is { } inner ? OfLogger(inner)
+        : !LogRecorder.Owns(logger) && PrivateFields.Get(logger, "<Loggers>k__BackingField") is Array providers
+            && providers.Cast<object>().Any(provider =>
+                PrivateFields.Get(provider, "<Logger>k__BackingField")?.GetType().Name == "OpenTelemetryLogger")
+            ? Hazard.WallClock("the timestamp of an OpenTelemetry log record", "sim.RecordLogs()")
+            : null;
+
+    public static Hazard? OfMultipart(string member, object content) =>
+        ((HttpContent)content).Headers.ContentType?.Parameters.Any(part => Guid.TryParse(part.Value?.Trim('"'), out _))
+            is true
+            ? Hazard.Unseeded($"the boundary of {member}", "the constructor that takes a boundary")
+            : null;
+
+    // An ordinary file is an input, but these are the kernel's clocks and random numbers.
+    public static Hazard? OfPath(object? path) => path is string { Length: > 0 } text
+        && text.Split('/') is ["", "dev" or "proc" or "sys", not "null", ..]
+            ? Hazard.Unchecked(text, "a value that was read before the run")
             : null;
 
     // Even without AutoReplenishment, these limiters measure real time when they replenish.

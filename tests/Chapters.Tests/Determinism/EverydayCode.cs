@@ -1,4 +1,4 @@
-namespace Chapters.Tests;
+namespace Chapters.Tests.Determinism;
 
 /// <summary>Ordinary C# inside a simulation, and what a cell must say about it on a desktop and in a browser.</summary>
 internal static class EverydayCode
@@ -88,6 +88,17 @@ internal static class EverydayCode
             "CREATE TABLE orders(id, at DEFAULT CURRENT_TIMESTAMP)",
             worker => worker.Execute(statement),
             _ => { }).Count();
+        var deadline = Task.Delay(hour);
+        class FixedClock : TimeProvider
+        {
+            public override DateTimeOffset GetUtcNow() => DateTimeOffset.UnixEpoch;
+        }
+        class SkewedClock : TimeProvider
+        {
+            public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddSeconds(1);
+        }
+        class Spinner(int seed) : Random(seed);
+        var shelf = System.Collections.Frozen.FrozenSet.ToFrozenSet(new Sku[] { new("tea"), new("jam") });
         """;
 
     /// <summary>The recommended replacements, harmless look-alikes, and timing from outside.</summary>
@@ -119,7 +130,13 @@ internal static class EverydayCode
             new SemaphoreSlim(0).Wait(0);
             Monitor.TryEnter(new object(), hour);
             SpinWait.SpinUntil(() => true, hour);
-            new System.Diagnostics.Activity("buy").SetStartTime(sim.GetUtcNow().UtcDateTime).Start().Stop();
+            using (sim.RecordSpans("shop"))
+                new System.Diagnostics.ActivitySource("shop").StartActivity("buy").Stop();
+            new System.Diagnostics.ActivityEvent("paid", sim.GetUtcNow());
+            _ = (new FixedClock().GetLocalNow(), new Spinner(1).Next());
+            _ = (DateTime.Parse("2030-03-04 10:00"), DateTime.Parse("3/4/26"), DateTime.ParseExact("2030", "yyyy", null));
+            _ = await Task.WhenAny(Task.Delay(1.Seconds, sim), ann.Delay(hour), ann.Delay(hour));
+            _ = (stock.ToDictionary()["tea"], stock.OrderBy(item => item.Value).ThenBy(item => item.Key).First());
             typeof(Simulation).GetMethod("GetUtcNow").Invoke(sim, null);
             default(Stopwatch)?.Stop();
             new Till { Clock = sim }?.Clock.GetUtcNow();
@@ -209,6 +226,24 @@ internal static class EverydayCode
         ("what depends on the order of this ConcurrentDictionary", "FirstOf(stock.Keys);"),
         ("SQL's random()", "Sql($\"INSERT INTO orders VALUES (RANDOM(), 1)\");"),
         ("SQL's CURRENT_TIMESTAMP in a default of orders", "Sql($\"INSERT INTO orders(id) VALUES (1)\");"),
+        ("the order of this ConcurrentDictionary", "stock.OrderBy(item => item.Value).First();"),
+        ("the order of this ConcurrentDictionary", "stock.ToDictionary().Keys.First();"),
+        ("the order of this ImmutableHashSet", "var copy = new HashSet<string>(tags); copy.First();"),
+        ("the order of this FrozenSet", "shelf.First();"),
+        ("what depends on the order of this ConcurrentDictionary", "System.Text.Json.JsonSerializer.Serialize(stock);"),
+        ("Task.Delay", "await Task.WhenAny(ann.Delay(1.Seconds), deadline);"),
+        ("Task.Delay", "await Task.WhenAny(ann.Delay(1.Seconds), ann.Delay(hour), deadline);"),
+        ("Task.Delay", "_ = deadline.IsCompleted;"),
+        ("a CancellationTokenSource timeout", "await ann.Delay(1.Seconds).WaitAsync(token);"),
+        ("the base class's TimeProvider.GetTimestamp", "new FixedClock().GetTimestamp();"),
+        ("the base class's TimeProvider.GetUtcNow", "new SkewedClock().GetUtcNow();"),
+        ("new Random()", "new StreamAdapter(ann.Random).Next();"),
+        ("new Random()", "Activator.CreateInstance<Dice>().Next(6);"),
+        ("DateTime.Parse without a year", "DateTime.Parse(\"10:26\");"),
+        ("DateTimeOffset.TryParse without a year", "DateTimeOffset.TryParse(\"March 4\".AsSpan(), out _);"),
+        ("DateTime.ParseExact without a year", "DateTime.ParseExact(\"1026\", \"HHmm\", null);"),
+        ("new ActivityEvent", "new System.Diagnostics.ActivityEvent(\"paid\");"),
+        ("Activity.Start", "new System.Diagnostics.Activity(\"buy\").SetStartTime(DateTime.UnixEpoch).Start().Stop();"),
         ("Enumerable.Shuffle", "new[] { 1, 2 }.Shuffle().First();"),
         ("RandomNumberGenerator", "System.Security.Cryptography.RandomNumberGenerator.Fill(new byte[1].AsSpan());"),
         ("this Polly pipeline", "await breaker.ExecuteAsync(async _ => 1);"),

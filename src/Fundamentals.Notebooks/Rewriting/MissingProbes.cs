@@ -1,0 +1,71 @@
+using System.Collections.Immutable;
+using System.Diagnostics;
+using System.Reflection;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace Fundamentals.Notebooks.Rewriting;
+
+/// <summary>Warns about cells that need probes but ran without them.</summary>
+/// <remarks>
+/// A library says which of its types need them, with <c>[assembly: AssemblyMetadata("NeedsCellProbes:Type", text)]</c>.
+/// The text is shown once, in the first cell that mentions the type.
+/// </remarks>
+internal sealed class MissingProbes(ImmutableDictionary<string, string> warnings)
+{
+    private const string KeyPrefix = "NeedsCellProbes:";
+
+    public static MissingProbes None { get; } = new([]);
+
+    /// <summary>Finds the earlier cells with a function or type that would have had a probe.</summary>
+    public static IEnumerable<string> CellsBefore(CSharpCompilation cell, ProbeSet probes)
+    {
+        var names = new List<string>();
+        while (cell.ScriptCompilationInfo?.PreviousScriptCompilation is { } earlier)
+        {
+            names.AddRange(earlier.SyntaxTrees
+                .Where(tree => HasUnprobedFunction(earlier, tree, probes.WithAllGroups()))
+                .Select(tree => Path.GetFileName(tree.FilePath)));
+            cell = earlier;
+        }
+
+        return names.Distinct(StringComparer.Ordinal).Reverse();
+    }
+
+    /// <summary>Takes note of a cell without probes, and of the assemblies that it added.</summary>
+    public MissingProbes After(CSharpCompilation cell, IEnumerable<ISymbol> assemblies)
+    {
+        var pending = warnings.SetItems(assemblies.SelectMany(assembly => assembly.GetAttributes()).SelectMany(Read));
+        var words = pending.IsEmpty ? [] : cell.SyntaxTrees[^1].GetRoot().DescendantTokens();
+        foreach (var word in words.Select(token => token.ValueText))
+        {
+            if (pending.TryGetValue(word, out var warning))
+                Trace.TraceWarning(warning);
+            pending = pending.Remove(word);
+        }
+
+        return new(pending);
+    }
+
+    private static IEnumerable<KeyValuePair<string, string>> Read(AttributeData attribute) =>
+        attribute.AttributeClass?.Name == nameof(AssemblyMetadataAttribute)
+        && attribute.ConstructorArguments is [{ Value: string key }, { Value: string text }]
+        && key.StartsWith(KeyPrefix, StringComparison.Ordinal)
+            ? [KeyValuePair.Create(key[KeyPrefix.Length..], text)]
+            : [];
+
+    // Top-level statements have finished, but a function can still be called.
+    private static bool HasUnprobedFunction(CSharpCompilation cell, SyntaxTree tree, ProbeSet probes)
+    {
+        if (!tree.GetRoot().DescendantNodes().Any(IsDeferred))
+            return false;
+        var writer = new ProbeWriter(probes, new(() => cell.GetSemanticModel(tree)), []);
+        writer.Write(tree.GetRoot());
+        return writer.Sites.Any(site => site.Ancestors().Any(IsDeferred));
+    }
+
+    private static bool IsDeferred(SyntaxNode node) => node is BaseMethodDeclarationSyntax or TypeDeclarationSyntax
+        or BasePropertyDeclarationSyntax or LocalFunctionStatementSyntax or AnonymousFunctionExpressionSyntax
+        or QueryExpressionSyntax;
+}
