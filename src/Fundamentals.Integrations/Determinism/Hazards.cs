@@ -83,7 +83,10 @@ internal static class Hazards
             Hazard.Unseeded(member, KeyHazards.Replacement),
         ['H', 'M', 'A', 'C', ..] => KeyHazards.FirstUse(member),
         "DataflowBlock" => Hazard.Unchecked(member, WaitHazards.Replacement),
-        "Ping" or "raw" => Hazard.Unchecked(member, "a simulated node, or a result computed before the run"),
+        "FSharpAsync" => Hazard.WallClock(member, Delay),
+        "ListModule" or "SeqModule" or "ArrayModule" => Hazard.Unseeded(member, "its With variant and a seeded Random"),
+        "Ping" or "raw" or "X509Certificate2" =>
+            Hazard.Unchecked(member, "a simulated node, or a result computed before the run"),
         "TransportCost" => Hazard.WallClock(member, "a measurement that was taken before the run"),
         "String" or "StringComparer" or "RuntimeHelpers" or "HashCode" => HashHazards.Named(member),
         _ => null,

@@ -183,6 +183,7 @@ internal static class ProbedMembers
         when Rfc2898DeriveBytes X509Certificate X509Certificate2 X509CertificateLoader
         outcome System.Security.Cryptography.Rfc2898DeriveBytes .ctor
         result System.Security.Cryptography.X509Certificates.X509Certificate ExportPkcs12
+        result System.Security.Cryptography.X509Certificates.X509Certificate2 Verify
         when HMACMD5 HMACSHA1 HMACSHA256 HMACSHA384 HMACSHA512 HMACSHA3_256 HMACSHA3_384 HMACSHA3_512
         bare System.Security.Cryptography.HMACMD5 .ctor
         bare System.Security.Cryptography.HMACSHA3_256 .ctor
@@ -225,6 +226,12 @@ internal static class ProbedMembers
     private const string Opaque = """
         when NetworkInformation
         result System.Net.NetworkInformation.Ping Send SendAsync SendPingAsync
+        when FSharp
+        static Microsoft.FSharp.Control.FSharpAsync Sleep
+        static Microsoft.FSharp.Collections.ListModule RandomChoice RandomChoices RandomSample RandomShuffle
+        static Microsoft.FSharp.Collections.SeqModule RandomChoice RandomChoices RandomSample RandomShuffle
+        static Microsoft.FSharp.Collections.ArrayModule RandomChoice RandomChoices RandomSample RandomShuffle
+        static Microsoft.FSharp.Collections.ArrayModule RandomShuffleInPlace
         when SQLitePCL
         result SQLitePCL.raw sqlite3_exec sqlite3_step
         when TransportCost

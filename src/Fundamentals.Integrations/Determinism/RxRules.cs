@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Reflection;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
@@ -20,17 +21,21 @@ internal static class RxRules
     // If work has a due time, the scheduler's sleep warns.
     private static bool IsPlumbing(Hazard hazard)
     {
-        var callers = new StackTrace().GetFrames()
-            .Select(frame => frame.GetMethod()?.DeclaringType)
-            .Where(type => type?.Namespace?.StartsWith(Namespace, StringComparison.Ordinal) == true)
-            .Select(type => (type!.DeclaringType ?? type).Name)
-            .Where(name => name is not ("StopwatchImpl" or "ConcurrencyAbstractionLayerImpl" or "DefaultSystemClock"
-                or "SystemClock"));
-        return callers.FirstOrDefault() switch
+        var caller = new StackTrace().GetFrames()
+            .Select(frame => frame.GetMethod())
+            .FirstOrDefault(method => OwnerOf(method) is not (null or "StopwatchImpl"
+                or "ConcurrencyAbstractionLayerImpl" or "DefaultSystemClock" or "SystemClock"));
+        return OwnerOf(caller) switch
         {
             "PeriodicTimerSystemClockMonitor" => true,
+            "LocalScheduler" => caller is ConstructorInfo,
             "CurrentThreadScheduler" or "ImmediateScheduler" => hazard.Api == nameof(Stopwatch),
             _ => false,
         };
     }
+
+    private static string? OwnerOf(MethodBase? method) =>
+        method?.DeclaringType is { Namespace: { } space } type && space.StartsWith(Namespace, StringComparison.Ordinal)
+            ? (type.DeclaringType ?? type).Name
+            : null;
 }

@@ -2,7 +2,6 @@ using Fundamentals.Notebooks.Dependencies;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Language;
 using Fundamentals.Notebooks.Packages;
-using Fundamentals.Notebooks.Rewriting.Libraries;
 
 namespace Fundamentals.Notebooks.Session;
 
@@ -36,7 +35,7 @@ public sealed partial class CSharpSession : IDisposable
         if (!Directory.Exists(options.WorkingDirectory))
             throw new DirectoryNotFoundException($"The working directory of the session does not exist: {options.WorkingDirectory}");
         _options = options;
-        _loadContext = new SessionLoadContext { Libraries = new(LibraryRewriter.AddProbes) };
+        _loadContext = SessionLoadContext.WithProbes();
         var cache = new PackageCache(Path.GetFullPath(options.WorkingDirectory));
         var references = new DirectiveResolver(Path.GetFullPath(options.WorkingDirectory), _loadContext);
         _packages = new SessionPackages(new PackageRestore(Path.GetFullPath(options.WorkingDirectory), cache), references, _loadContext);

@@ -5,7 +5,7 @@ namespace Fundamentals.Notebooks.Session;
 
 /// <summary>Decides which of a session's libraries get probes as they load, and warns about those that miss out.</summary>
 /// <param name="addProbes">The rewriter. It is passed in so that the browser, which needs none, can trim it.</param>
-internal sealed class ProbedLibraries(Func<string, ProbeSet, Func<string, string?>, AssemblyImage?> addProbes)
+internal sealed class ProbedLibraries(Func<string, ProbeSet, AssemblyImage?> addProbes)
 {
     // Cells and the host exchange objects of these, so both must use the same copy.
     private static readonly string[] HostApi =
@@ -22,7 +22,7 @@ internal sealed class ProbedLibraries(Func<string, ProbeSet, Func<string, string
         {
             if (_probes is not null)
                 return;
-            _probes = probes;
+            _probes = probes.WithAllGroups();
         }
 
         if (_loadedEarlier.Where(probes.IsLibrary).ToList() is { Count: > 0 } missed)
@@ -32,8 +32,7 @@ internal sealed class ProbedLibraries(Func<string, ProbeSet, Func<string, string
     /// <summary>Reads a library with its probes; null if it should load as usual.</summary>
     /// <param name="name">The library's simple name.</param>
     /// <param name="path">Its file.</param>
-    /// <param name="find">Finds the file of an assembly that it refers to.</param>
-    public AssemblyImage? Read(string name, string path, Func<string, string?> find)
+    public AssemblyImage? Read(string name, string path)
     {
         if (Array.Exists(HostApi, api => name.StartsWith(api, StringComparison.Ordinal))
             || ProbesFor(name) is not { } probes)
@@ -41,7 +40,7 @@ internal sealed class ProbedLibraries(Func<string, ProbeSet, Func<string, string
         try
         {
             // Even a library without probes is the session's own, or it would bind to the host's copies of others.
-            return addProbes(path, probes, find) ?? AssemblyImage.Read(path);
+            return addProbes(path, probes) ?? AssemblyImage.Read(path);
         }
         catch (NotSupportedException failure)
         {

@@ -1,5 +1,6 @@
 using System.Reflection;
 using System.Runtime.Loader;
+using Fundamentals.Notebooks.Rewriting.Libraries;
 
 namespace Fundamentals.Notebooks.Session;
 
@@ -22,7 +23,16 @@ internal sealed class SessionLoadContext() : AssemblyLoadContext("C# session")
     public OutputSink? LatestSink { get; set; }
 
     /// <summary>Gets what adds probes to libraries; null if they all load unchanged.</summary>
-    public ProbedLibraries? Libraries { get; init; }
+    public ProbedLibraries? Libraries { get; private set; }
+
+    /// <summary>Creates a context whose libraries get probes once <see cref="Libraries"/> is started.</summary>
+    public static SessionLoadContext WithProbes()
+    {
+        var context = new SessionLoadContext();
+        var rewriter = new LibraryRewriter(name => context.Find(name) ?? HostAssemblies.Value.GetValueOrDefault(name));
+        context.Libraries = new(rewriter.AddProbes);
+        return context;
+    }
 
     /// <summary>Makes an assembly, and the assemblies and native libraries beside it unless said otherwise, loadable.</summary>
     public void AddFile(string path, bool withFolder = true)
@@ -62,8 +72,7 @@ internal sealed class SessionLoadContext() : AssemblyLoadContext("C# session")
         var shared = HostHas(assemblyName) ? HostAssemblies.Value[assemblyName.Name!] : null;
         if ((shared ?? Find(assemblyName.Name!)) is not { } path)
             return null;
-        var image = Libraries?.Read(assemblyName.Name!, path, name => Find(name) ?? HostAssemblies.Value.GetValueOrDefault(name))
-            ?? (shared is null ? AssemblyImage.Read(path) : null);
+        var image = Libraries?.Read(assemblyName.Name!, path) ?? (shared is null ? AssemblyImage.Read(path) : null);
         return image is null ? null : Load(image);
     }
 

@@ -2,7 +2,6 @@ using System.Reflection;
 using System.Runtime.CompilerServices;
 using Fundamentals.Integrations;
 using Fundamentals.Notebooks.Rewriting;
-using Fundamentals.Notebooks.Rewriting.Libraries;
 using Fundamentals.Notebooks.Session;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
@@ -20,7 +19,6 @@ public sealed class RewrittenLibraryTests
         Path.Combine(Book.Root, "artifacts", "bin", "Fundamentals.Labs"),
         Path.Combine(Book.Root, "artifacts", "bin", "Fundamentals.Kernel"),
         Path.GetDirectoryName(typeof(Microsoft.AspNetCore.Http.HttpContext).Assembly.Location)!,
-        .. (Environment.GetEnvironmentVariable("XF") ?? "").Split(':', StringSplitOptions.RemoveEmptyEntries),
     ];
 
     [Theory]
@@ -29,9 +27,9 @@ public sealed class RewrittenLibraryTests
     public void AddProbes_RealPackages_StillCompile(string folder)
     {
         var (probes, files) = (CourseProbes(), Directory.GetFiles(folder, "*.dll"));
-        var context = new SessionLoadContext { Libraries = new(LibraryRewriter.AddProbes) };
+        var context = SessionLoadContext.WithProbes();
         Array.ForEach(files, file => context.AddFile(file));
-        context.Libraries.Start(probes);
+        context.Libraries!.Start(probes);
 
         var probed = files.Select(Path.GetFileNameWithoutExtension).Where(probes.IsLibrary!)
             .SelectMany(name => TypesOf(context.LoadFromAssemblyName(new(name!))))

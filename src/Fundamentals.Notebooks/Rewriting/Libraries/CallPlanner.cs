@@ -36,10 +36,6 @@ internal sealed class CallPlanner(ModuleDefinition module, ProbeSet probes)
 
     public bool IsInstanceMember(string name) => probes.IsInstanceMember(name);
 
-    /// <summary>Tells whether a static method is listed for its first argument, as an extension method is.</summary>
-    public static bool IsExtension(MethodReference callee) =>
-        !callee.HasThis && callee.DeclaringType.Name.EndsWith("Extensions", StringComparison.Ordinal);
-
     private CallPlan? ForListed(MethodReference callee, bool isDirect)
     {
         var (type, name) = (IlTypes.ListedName(callee.DeclaringType), IlTypes.MemberName(callee.Name));
@@ -85,6 +81,9 @@ internal sealed class CallPlanner(ModuleDefinition module, ProbeSet probes)
             : [.. from parameter in callee.Parameters where IsSequence(parameter.ParameterType) select parameter.Index];
         return sequences.Length > 0 ? new(new(null, UnknownOrder, null), sequences) : null;
     }
+
+    private static bool IsExtension(MethodReference callee) =>
+        callee.DeclaringType.Name.EndsWith("Extensions", StringComparison.Ordinal);
 
     private static bool IsSequence(TypeReference type) => type is { Name: "IEnumerable" or "IEnumerable`1" };
 }

@@ -8,26 +8,26 @@ namespace Fundamentals.Notebooks.Rewriting.Libraries;
 /// Adds a <see cref="ProbeSet"/>'s probes to a compiled library, in memory. A probe inside the library fires however
 /// its method is reached: by a cell, by another library, through an interface or by reflection.
 /// </summary>
-internal static class LibraryRewriter
+/// <param name="find">Finds the file of an assembly that a library refers to.</param>
+internal sealed class LibraryRewriter(Func<string, string?> find)
 {
+    // Libraries load in bursts and refer to the same assemblies, which take longer to open than most take to rewrite.
+    private readonly WeakReference<LibraryResolver?> _resolver = new(null);
+    private readonly Lock _lock = new();
+
     /// <summary>Rewrites a library; null if it needs no probes.</summary>
     /// <param name="path">The library's file, which is not changed.</param>
     /// <param name="probes">What to observe.</param>
-    /// <param name="find">Finds the file of an assembly that the library refers to.</param>
     /// <exception cref="NotSupportedException">The library can't be rewritten. The message says why.</exception>
-    public static AssemblyImage? AddProbes(string path, ProbeSet probes, Func<string, string?> find)
+    public AssemblyImage? AddProbes(string path, ProbeSet probes)
     {
-        using var resolver = new Resolver(find);
         try
         {
-            using var module = ModuleDefinition.ReadModule(path, new()
+            lock (_lock)
             {
-                AssemblyResolver = resolver,
-                InMemory = true,
-                SymbolReaderProvider = new DefaultSymbolReaderProvider(throwIfNoSymbol: false),
-                ThrowIfSymbolsAreNotMatching = false,
-            });
-            return AddProbes(module, probes.WithAllGroups()) ? Write(module) : null;
+                using var module = Read(path);
+                return AddProbes(module, probes) ? Write(module) : null;
+            }
         }
         catch (Exception failure) when (failure is not (ThreadInterruptedException or NotSupportedException))
         {
@@ -36,13 +36,24 @@ internal static class LibraryRewriter
         }
     }
 
+    private ModuleDefinition Read(string path)
+    {
+        if (!_resolver.TryGetTarget(out var resolver))
+            _resolver.SetTarget(resolver = new(find));
+        return ModuleDefinition.ReadModule(path, new()
+        {
+            AssemblyResolver = resolver,
+            SymbolReaderProvider = new DefaultSymbolReaderProvider(throwIfNoSymbol: false),
+            ThrowIfSymbolsAreNotMatching = false,
+        });
+    }
+
     private static bool AddProbes(ModuleDefinition module, ProbeSet probes)
     {
-        var methods = module.GetTypes().SelectMany(type => type.Methods).ToList();
         var references = new ProbeReferences(module, probes.Class);
         var planner = new CallPlanner(module, probes);
         var isChanged = false;
-        foreach (var method in methods)
+        foreach (var method in module.GetTypes().SelectMany(type => type.Methods).ToList())
         {
             if (method.HasPInvokeInfo && probes.ProbesNativeCalls)
                 isChanged |= NativeMethods.Wrap(method, references);
@@ -68,26 +79,5 @@ internal static class LibraryRewriter
             ? new() { SymbolStream = symbols, SymbolWriterProvider = new PortablePdbWriterProvider() }
             : new WriterParameters());
         return new(code.ToArray(), hasSymbols ? symbols.ToArray() : null);
-    }
-
-    // A library may refer to an optional assembly that isn't there, so a missing one is null rather than an error.
-    private sealed class Resolver(Func<string, string?> find) : IAssemblyResolver
-    {
-        private readonly Dictionary<string, AssemblyDefinition> _opened = new(StringComparer.Ordinal);
-
-        public AssemblyDefinition? Resolve(AssemblyNameReference name)
-        {
-            if (!_opened.TryGetValue(name.Name, out var assembly) && find(name.Name) is { } path)
-                _opened[name.Name] = assembly = AssemblyDefinition.ReadAssembly(path, new() { AssemblyResolver = this });
-            return assembly;
-        }
-
-        public AssemblyDefinition? Resolve(AssemblyNameReference name, ReaderParameters parameters) => Resolve(name);
-
-        public void Dispose()
-        {
-            foreach (var assembly in _opened.Values)
-                assembly.Dispose();
-        }
     }
 }
