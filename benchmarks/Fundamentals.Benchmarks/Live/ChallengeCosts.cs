@@ -11,7 +11,8 @@ internal static class ChallengeCosts
     /// <summary>The command with which the benchmark starts itself to time one check.</summary>
     public const string ChildCommand = "time-check";
 
-    private const string KernelSettings = "artifacts/bin/Fundamentals.Kernel/Fundamentals.Kernel.runtimeconfig.json";
+    /// <summary>The runtime settings under which a child process behaves like the kernel.</summary>
+    public const string KernelSettings = "artifacts/bin/Fundamentals.Kernel/Fundamentals.Kernel.runtimeconfig.json";
 
     /// <summary>Measures and prints a table. Run it at the root of the repository, after a build.</summary>
     /// <param name="chromium">The browser's executable, or <c>none</c> to measure only natively.</param>

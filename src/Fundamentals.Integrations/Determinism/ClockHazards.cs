@@ -6,6 +6,12 @@ namespace Fundamentals.Integrations;
 /// <summary>Recognizes code that reads the wall clock without appearing to.</summary>
 internal static class ClockHazards
 {
+    private const string Replacement = "a date with a year, or TimeOnly.Parse";
+
+    // ParseExact reports its text and then its format.
+    [ThreadStatic]
+    private static bool IsFormatNext;
+
     /// <summary>Checks a member of a <see cref="TimeProvider"/>, which is the real one unless it's overridden.</summary>
     public static Hazard? OfProvider(TimeProvider provider, string member)
     {
@@ -34,15 +40,17 @@ internal static class ClockHazards
     /// <summary>Checks a date's text or its format. .NET fills in a missing year, month or day from today's.</summary>
     public static Hazard? OfParsed(string member, object? argument)
     {
+        var isExact = member.EndsWith("Exact", StringComparison.Ordinal);
+        IsFormatNext = isExact && !IsFormatNext;
         var lacksYear = argument switch
         {
+            _ when IsFormatNext => false,
             string[] formats => Array.Exists(formats, FormatLacksYear),
-            string text when member.EndsWith("Exact", StringComparison.Ordinal) =>
-                !text.Any(char.IsAsciiDigit) && FormatLacksYear(text),
+            string format when isExact => FormatLacksYear(format),
             string text => TextLacksYear(text),
             _ => false,
         };
-        return lacksYear ? Hazard.WallClock($"{member} without a year", "a complete date, or TimeOnly.Parse") : null;
+        return lacksYear ? Hazard.WallClock($"the current date that {member} fills in", Replacement) : null;
     }
 
     private static bool FormatLacksYear(string format) =>

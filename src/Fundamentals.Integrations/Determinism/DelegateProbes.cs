@@ -1,4 +1,5 @@
 using System.Reflection.Emit;
+using System.Runtime.CompilerServices;
 
 namespace Fundamentals.Integrations;
 
@@ -7,10 +8,12 @@ namespace Fundamentals.Integrations;
 /// </summary>
 internal static class DelegateProbes
 {
+    private static readonly ConditionalWeakTable<Type, DynamicMethod> Stubs = [];
+
     public static Delegate AddTo(Delegate original, string member, ProbeSite site)
     {
         var native = member.StartsWith("Marshal.", StringComparison.Ordinal) ? MemberHazards.Native(member) : null;
-        var (method, target) = (original.Method, original.Target);
+        var (method, target, type) = (original.Method, original.Target, original.GetType());
         var listed = native ?? MemberHazards.Of(method);
 
         // Other delegates stay as they are, because a probe changes what they are equal to.
@@ -20,7 +23,8 @@ internal static class DelegateProbes
             : site.IsLibrary ? MethodGroups.InLibraries.FirstWrapper(original, Wrap)
             : Wrap();
 
-        Delegate Wrap() => Delegate.Combine(Stub(original.GetType(), Check), original);
+        Delegate Wrap() =>
+            Delegate.Combine(Stubs.GetValue(type, CreateStub).CreateDelegate(type, new Action<object?>(Check)), original);
 
         void Check(object? firstArgument)
         {
@@ -30,19 +34,20 @@ internal static class DelegateProbes
     }
 
     // A multicast delegate returns the result of its last part, so the stub's default result is dropped.
-    private static Delegate Stub(Type delegateType, Action<object?> check)
+    private static DynamicMethod CreateStub(Type delegateType)
     {
+        var check = typeof(Action<object?>);
         var invoke = delegateType.GetMethod("Invoke")!;
-        Type[] parameters = [check.GetType(), .. invoke.GetParameters().Select(parameter => parameter.ParameterType)];
+        Type[] parameters = [check, .. invoke.GetParameters().Select(parameter => parameter.ParameterType)];
         var stub = new DynamicMethod("Probe", invoke.ReturnType, parameters, restrictedSkipVisibility: true);
         var il = stub.GetILGenerator();
         var hasObject = parameters is [_, { IsValueType: false, HasElementType: false, IsFunctionPointer: false }, ..];
         il.Emit(OpCodes.Ldarg_0);
         il.Emit(hasObject ? OpCodes.Ldarg_1 : OpCodes.Ldnull);
-        il.Emit(OpCodes.Callvirt, check.GetType().GetMethod("Invoke")!);
+        il.Emit(OpCodes.Callvirt, check.GetMethod("Invoke")!);
         if (invoke.ReturnType != typeof(void))
             il.Emit(OpCodes.Ldloc, il.DeclareLocal(invoke.ReturnType));
         il.Emit(OpCodes.Ret);
-        return stub.CreateDelegate(delegateType, check);
+        return stub;
     }
 }

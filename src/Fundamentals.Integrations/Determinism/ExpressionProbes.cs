@@ -10,7 +10,10 @@ namespace Fundamentals.Integrations;
 internal sealed class ExpressionProbes(ProbeSite site) : ExpressionVisitor
 {
     protected override Expression VisitUnary(UnaryExpression node) =>
-        node.NodeType == ExpressionType.Quote ? node : base.VisitUnary(node);
+        node.NodeType == ExpressionType.Quote || IsWritten(node.Operand, node) ? node : base.VisitUnary(node);
+
+    protected override Expression VisitBinary(BinaryExpression node) =>
+        IsWritten(node.Left, node) ? node.Update(node.Left, node.Conversion, Visit(node.Right)) : base.VisitBinary(node);
 
     protected override Expression VisitMember(MemberExpression node) =>
         Probed(base.VisitMember(node), (node.Member as PropertyInfo)?.GetMethod);
@@ -26,6 +29,10 @@ internal sealed class ExpressionProbes(ProbeSite site) : ExpressionVisitor
 
         return Probed(call, node.Method);
     }
+
+    // A probe would turn the target of an assignment or increment into a block, which can't be written to.
+    private static bool IsWritten(Expression? operand, Expression node) =>
+        operand is MemberExpression && node.NodeType.ToString().Contains("Assign", StringComparison.Ordinal);
 
     private Expression Probed(Expression node, MethodBase? member) =>
         member is not null && MemberHazards.Of(member) is { } hazard

@@ -43,6 +43,8 @@ internal static class HashHazards
         type = Nullable.GetUnderlyingType(type) ?? type;
         if (type.IsPrimitive || type.IsEnum || type.GetMethod(nameof(GetHashCode), Type.EmptyTypes) is not { } method)
             return false;
+        if (type.IsAssignableTo(typeof(ITuple)) && !type.IsValueType)
+            return type.GenericTypeArguments.Any(item => Varies(item, visited));
         return type == typeof(string) || type.IsAssignableTo(typeof(Type))
             || method.DeclaringType == typeof(object) || method.DeclaringType == typeof(ValueType)
             || CallsVarying(method, visited);

@@ -17,6 +17,8 @@ internal static class Hazards
     /// <summary>Finds what is wrong with a use; null if it is seeded or runs on virtual time.</summary>
     public static Hazard? Of(string member, object value) => TypeOf(member) switch
     {
+        _ when MovesToThread(member) => ThreadHazards.Of(member),
+        "read" => Simulation.Current?.WarningLog.Nondeterminism is null ? OfObject(value) : null, // Likely its cause.
         "Random" or "base" when value is Random => Seeds.HazardOf(value, member),
         "base" => ClockHazards.Inherited(member[(member.LastIndexOf('.') + 1)..]),
         "TimeProvider" when value is TimeProvider provider => ClockHazards.OfProvider(provider, member),
@@ -53,6 +55,7 @@ internal static class Hazards
     /// <summary>Finds the hazard of a member that is unsafe whatever its receiver and arguments are.</summary>
     public static Hazard? Always(string member) => TypeOf(member) switch
     {
+        _ when MovesToThread(member) => ThreadHazards.Of(member),
         var type when ProbedMembers.IsOpaque(type) =>
             Hazard.Unchecked(type.ToString(), "a simulated node, or a result computed before the run"),
         "DateTime" or "DateTimeOffset" or "Activity" or "ZipArchive" or "MetricPoint" =>
@@ -88,7 +91,7 @@ internal static class Hazards
         "Ping" or "raw" or "X509Certificate2" =>
             Hazard.Unchecked(member, "a simulated node, or a result computed before the run"),
         "TransportCost" => Hazard.WallClock(member, "a measurement that was taken before the run"),
-        "String" or "StringComparer" or "RuntimeHelpers" or "HashCode" => HashHazards.Named(member),
+        "String" or "CompareInfo" or "StringComparer" or "RuntimeHelpers" or "HashCode" => HashHazards.Named(member),
         _ => null,
     };
 
@@ -114,6 +117,7 @@ internal static class Hazards
     public static Hazard? OfArgument(string member, object? value, ProbeSite site) => TypeOf(member) switch
     {
         _ when value is CancellationToken => OfObject(value),
+        _ when value is TaskContinuationOptions options => ThreadHazards.Begin(options),
         "EqualityComparer" or "IEqualityComparer" => HashHazards.OfCompared(value),
         "MethodBase" or "PropertyInfo" => OfObject(value),
         "ILGenerator" => Tracking.OfEmitted(value, site),
@@ -142,6 +146,12 @@ internal static class Hazards
         "CancellationTokenSource.CancelAfter" or "dynamic.CancelAfter" => !RealTimers.HasVirtualTimer(source),
         _ => false,
     };
+
+    private static bool MovesToThread(string member) =>
+        TypeOf(member) is "TaskFactory" or "Parallel" or "ParallelEnumerable" or "BackgroundWorker" or "Progress"
+        || member is "Task.Run" or "Task.Start" or "Task.Yield" or "Task.WhenEach" or "Task.ContinueWith"
+            or "Thread.Start" or "ThreadPool.QueueUserWorkItem" or "ThreadPool.UnsafeQueueUserWorkItem"
+            or "CancellationTokenSource.CancelAsync";
 
     public static ReadOnlySpan<char> TypeOf(string member) =>
         member.IndexOf('.') is >= 0 and var dot ? member.AsSpan(0, dot) : member.AsSpan("new ".Length);

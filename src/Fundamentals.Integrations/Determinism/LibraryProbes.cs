@@ -1,4 +1,6 @@
 using System.ComponentModel;
+using System.Runtime.CompilerServices;
+using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
 
@@ -14,40 +16,44 @@ public static class LibraryProbes
     /// <param name="member">The member, such as <c>DateTime.Now</c> or <c>new Timer</c>.</param>
     /// <param name="method">The method that uses it, as "Namespace:Type.Method".</param>
     /// <param name="constructing">The object whose constructor that method is, if any.</param>
-    public static T Used<T>(T value, string member, string method, object? constructing)
+    /// <param name="isTracked">Whether the member is one of <see cref="SimulationProbes.TrackedLabels"/>.</param>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static T Used<T>(T value, string member, string method, object? constructing, bool isTracked) =>
+        isTracked || MayBeObserved(constructing)
+            ? ProbeSite.InLibrary(method, constructing).Check(value, member)
+            : value;
+
+    /// <summary>Checks an argument, or notes it for the probe on the call's result.</summary>
+    /// <inheritdoc cref="Used{T}(T, string, string, object, bool)"/>
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    public static T Argument<T>(T value, string member, string method, object? constructing, bool isTracked)
     {
-        var site = ProbeSite.InLibrary(method, constructing);
-        value = Tracking.Observe(value, member, site);
-        if (!site.IsObserved)
-            Seeds.TaintIfSource(member);
-        else if (value is not null && !IsDefaultSource(member))
-            site.Report(Hazards.Of(member, value));
+        if (isTracked || MayBeObserved(constructing))
+            ProbeSite.InLibrary(method, constructing).CheckArgument(value, member, Seeds.LastDerived);
         return value;
     }
 
-    /// <summary>Starts a statement that may compute a seed.</summary>
-    public static int Mark() => Seeds.HazardCount;
-
-    /// <inheritdoc cref="SimulationProbes.Argument{T}(int, T, string, string, Type)"/>
-    public static T Argument<T>(int mark, T value, string member, string method, object? constructing)
-    {
-        var site = ProbeSite.InLibrary(method, constructing);
-        if (!Seeds.TryOffer(member, value, isTainted: mark != Seeds.HazardCount)
-            && (site.IsObserved || Tracking.IsEmit(member)))
-            site.Report(Hazards.OfArgument(member, value, site));
-        return value;
-    }
-
-    /// <inheritdoc cref="SimulationProbes.Argument{T}(int, T, string, string, Type)"/>
+    /// <inheritdoc cref="Argument{T}(T, string, string, object, bool)"/>
     public static ReadOnlySpan<char> Argument(
-        int mark, ReadOnlySpan<char> value, string member, string method, object? constructing)
+        ReadOnlySpan<char> value, string member, string method, object? constructing, bool isTracked)
     {
-        if (ProbeSite.InLibrary(method, constructing).IsObserved)
-            Argument<string>(mark, value.ToString(), member, method, constructing);
+        if (MayBeObserved(constructing))
+            Argument<string>(value.ToString(), member, method, constructing, isTracked);
         return value;
     }
 
-    // A library may keep one of these as a default that its caller replaces. If it uses it, the next probe says so.
-    private static bool IsDefaultSource(string member) =>
-        member is "TimeProvider.System" or "Random.Shared" or "new Random";
+    /// <summary>Starts watching an expression that may be a seed.</summary>
+    public static int Mark() => Seeds.Mark();
+
+    /// <summary>Ends a mark, and remembers whether the seed came from the wall clock or unseeded randomness.</summary>
+    public static int Derived(int value, int mark)
+    {
+        Seeds.LastDerived = Seeds.Derive(mark, value);
+        return value;
+    }
+
+    // Libraries have hot paths, so outside a simulation a probe should cost little more than this.
+    [MethodImpl(MethodImplOptions.AggressiveInlining)]
+    private static bool MayBeObserved(object? constructing) =>
+        Simulation.Current is not null || Seeds.IsWatching || constructing is IStateMachine;
 }

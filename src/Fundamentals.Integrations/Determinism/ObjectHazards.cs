@@ -21,8 +21,10 @@ internal static class ObjectHazards
         var handler = PrivateFields.Get(client, "_handler");
         while (handler is DelegatingHandler outer)
             handler = outer.InnerHandler;
-        return handler?.GetType().Assembly == typeof(HttpClient).Assembly
-            ? Hazard.WallClock("a real HttpClient", "client.Http()")
+        if (handler?.GetType().Assembly == typeof(HttpClient).Assembly)
+            return Hazard.WallClock("a real HttpClient", "client.Http()");
+        return handler is not SimulatedHttpHandler && client is HttpClient { Timeout.Ticks: > 0 }
+            ? Hazard.WallClock("HttpClient.Timeout", "client.Http(), or Timeout = Timeout.InfiniteTimeSpan")
             : null;
     }
 

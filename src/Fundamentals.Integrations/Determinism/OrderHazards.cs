@@ -6,7 +6,7 @@ namespace Fundamentals.Integrations;
 /// <summary>Reports the enumeration of a collection whose order differs between processes or machines.</summary>
 internal static class OrderHazards
 {
-    private const string Replacement = "Order() or OrderBy(…) before enumerating, or a sorted collection";
+    private const string Replacement = "Order() or OrderBy(item => item.Key) first, or a sorted collection";
 
     /// <param name="collection">The collection that is enumerated.</param>
     /// <param name="isOrderUsed">Whether the cell visibly depends on the order, rather than passing it on.</param>
@@ -17,9 +17,8 @@ internal static class OrderHazards
             name = collection is IDictionary ? "FrozenDictionary" : "FrozenSet";
         if (!Varies(name, collection))
             return null;
-        return isOrderUsed
-            ? Hazard.Unseeded($"the order of this {name}", Replacement)
-            : Hazard.Unchecked($"what depends on the order of this {name}", Replacement);
+        var hazard = Hazard.Unseeded($"the order of this {name}", Replacement);
+        return isOrderUsed ? hazard : hazard with { Problem = "may differ between runs, and other code may rely on it" };
     }
 
     private static bool Varies(string name, object collection) => name switch

@@ -12,15 +12,12 @@ internal readonly struct ProbeSite(string place, Type? constructing, bool isLibr
     /// <summary>
     /// Gets a value indicating whether to look for hazards. Outside a simulation they can taint a seed.
     /// </summary>
-    public bool IsObserved => Simulation.Current is not null || ConstructsNode || Seeds.IsWatching;
+    public bool IsObserved => Simulation.Current is not null || Seeds.IsWatching || NodeConstruction.IsNode(constructing);
 
     public bool IsLibrary => isLibrary;
 
     /// <summary>Gets the same place, for a probe that runs after any constructor has returned.</summary>
     public ProbeSite Later => new(place, constructing: null, isLibrary);
-
-    // A state machine is constructed before the run, but its initial state is part of the simulation.
-    private bool ConstructsNode => constructing?.IsAssignableTo(typeof(IStateMachine)) == true;
 
     private string Location => isLibrary ? CallingCell() : place;
 
@@ -29,24 +26,53 @@ internal readonly struct ProbeSite(string place, Type? constructing, bool isLibr
     public static ProbeSite InLibrary(string method, object? constructing) =>
         new(method, (constructing as IStateMachine)?.GetType(), isLibrary: true);
 
+    /// <summary>Checks a member's result or receiver, and returns it or a copy that has probes.</summary>
+    public T Check<T>(T value, string member)
+    {
+        value = Tracking.Observe(value, member, this);
+
+        // An initializer or a library may keep these as a default. If one is used, the probe on that use says so.
+        var isDefault = (isLibrary || constructing is not null)
+            && member is "TimeProvider.System" or "Random.Shared" or "new Random";
+        if (IsObserved && !isDefault && value is not null)
+            Report(Hazards.Of(member, value));
+        return value;
+    }
+
+    public void CheckArgument<T>(T value, string member, bool isTainted)
+    {
+        if (!Seeds.TryOffer(member, value, isTainted) && (IsObserved || Tracking.IsEmit(member)))
+            Report(Hazards.OfArgument(member, value, this));
+    }
+
     public void Report(Hazard? found)
     {
         if (found is null || Attribute(found) is not { } hazard)
             return;
         if (Simulation.Current is { WarningLog: var log })
-            log.Add(hazard, log.Has(hazard) ? place : Location);
-        else if (ConstructsNode)
-            WarningLog.Publish(hazard.Describe(Location));
+        {
+            if (!log.Has(hazard) && (isLibrary ? LibraryQuota.Limit(hazard, place, log) : hazard) is { } shown)
+                log.Add(shown, Location);
+        }
+        else if (NodeConstruction.IsNode(constructing) || NodeConstruction.IsRunning())
+        {
+            // A state machine is constructed before the run, but its initial state is part of the simulation.
+            Publish(hazard with { Replacement = $"{hazard.Replacement}, and move this from the constructor to Start" });
+        }
         else
+        {
             Seeds.Taint();
+        }
     }
 
     /// <summary>Warns at once, even outside a simulation, about code that no probe will see later.</summary>
     public void Announce(Hazard? hazard)
     {
         if (hazard is not null && Attribute(hazard) is { } attributed)
-            WarningLog.Publish(attributed.Describe(Location));
+            Publish(attributed);
     }
+
+    private void Publish(Hazard hazard) => WarningLog.Publish(hazard.Describe(Location));
 
     private Hazard? Attribute(Hazard hazard) => !isLibrary ? hazard
         : RxRules.Review(hazard, place) is { } reviewed

@@ -3,7 +3,8 @@ namespace Fundamentals.Integrations;
 /// <summary>The members of .NET and the course's libraries that can involve the wall clock or unseeded randomness.</summary>
 internal static class ProbedMembers
 {
-    public const string All = Clocks + Timers + Waits + Randomness + Cryptography + Hashes + Libraries + Indirect;
+    public const string All =
+        Clocks + Timers + Waits + Threads + Randomness + Cryptography + Hashes + Libraries + Indirect;
 
     /// <summary>Groups that are probed only once a notebook mentions one of the words after "when".</summary>
     public const string Optional = Keys + Dates + OutsideWorld + Opaque + Reflection + Collections;
@@ -65,6 +66,21 @@ internal static class ProbedMembers
 
         """;
 
+    private const string Threads = """
+        static System.Threading.Tasks.Task Run Yield WhenEach
+        result System.Threading.Tasks.Task Start ContinueWith
+        argument System.Threading.Tasks.Task ContinueWith
+        result System.Threading.Tasks.TaskFactory StartNew ContinueWhenAll ContinueWhenAny
+        static System.Threading.Tasks.Parallel For ForEach ForAsync ForEachAsync Invoke
+        result System.Linq.ParallelEnumerable AsParallel
+        result System.Threading.Thread Start
+        static System.Threading.ThreadPool QueueUserWorkItem UnsafeQueueUserWorkItem
+        result System.Threading.CancellationTokenSource CancelAsync
+        result System.ComponentModel.BackgroundWorker RunWorkerAsync
+        new System.Progress
+
+        """;
+
     private const string Randomness = """
         static System.Guid NewGuid CreateVersion7
         static System.IO.Path GetRandomFileName GetTempFileName
@@ -105,6 +121,7 @@ internal static class ProbedMembers
         receiver System.ValueTuple GetHashCode
         result System.String GetHashCode
         result System.StringComparer GetHashCode
+        result System.Globalization.CompareInfo GetHashCode
         receiver System.Collections.Generic.EqualityComparer GetHashCode
         argument System.Collections.Generic.EqualityComparer GetHashCode
         receiver System.Collections.Generic.IEqualityComparer GetHashCode
@@ -203,6 +220,14 @@ internal static class ProbedMembers
         argument System.DateOnly Parse TryParse ParseExact TryParseExact
         argument System.Convert ToDateTime
         argument System.Xml.XmlConvert ToDateTime ToDateTimeOffset
+        when CancellationTokenSource Stopwatch
+        read System.Threading.CancellationToken
+        read System.Threading.CancellationTokenSource
+        read System.Diagnostics.Stopwatch
+        receiver System.Diagnostics.Stopwatch ToString
+        receiver System.Threading.CancellationToken UnsafeRegister WaitHandle
+        when TaskStatus
+        receiver System.Threading.Tasks.Task Status
         when ISystemClock SystemClock
         receiver Microsoft.Extensions.Internal.ISystemClock UtcNow
         receiver Microsoft.Extensions.Internal.SystemClock UtcNow
@@ -249,6 +274,7 @@ internal static class ProbedMembers
         any System.Formats.Tar TarFile TarEntry PaxTarEntry GnuTarEntry UstarTarEntry V7TarEntry
         any System.Transactions TransactionScope CommittableTransaction
         any System.Threading ReaderWriterLock
+        any System.Threading.Tasks.Dataflow ActionBlock TransformBlock TransformManyBlock
         any System.Runtime JitInfo
         any System.Diagnostics TraceEventCache
         any System.Diagnostics.Tracing EventWrittenEventArgs
@@ -327,7 +353,7 @@ internal static class ProbedMembers
 
     /// <summary>Does the same for any type, whose name may only happen to match.</summary>
     public static bool IsOpaque(Type type) =>
-        IsOpaque(type.Name) && Lines().Any(words => words[0] == "any" && words[1] == type.Namespace);
+        IsOpaque(type.Name.Split('`')[0]) && Lines().Any(words => words[0] == "any" && words[1] == type.Namespace);
 
     /// <summary>Splits both lists into lines of words: a kind, a type and members.</summary>
     public static IEnumerable<string[]> Lines() => (All + Optional).Split('\n')

@@ -28,39 +28,31 @@ internal static class Seeds
     private static int OpenMarks;
 
     [ThreadStatic]
-    private static int Taints;
+    private static int HazardCount;
 
     [ThreadStatic]
     private static uint? OfferedSeed;
 
     public static bool IsWatching => OpenMarks > 0;
 
-    /// <summary>Gets a number that changes whenever this thread reads a clock or random source outside a run.</summary>
-    public static int HazardCount => Taints;
+    /// <summary>Gets or sets a value indicating whether the last seed that a library computed depends on a hazard.</summary>
+    [field: ThreadStatic]
+    public static bool LastDerived { get; set; }
 
     public static int Mark()
     {
         OpenMarks++;
-        return Taints;
+        return HazardCount;
     }
 
     /// <summary>Notes a hazard outside a simulation, which affects any value being computed between marks.</summary>
-    public static void Taint() => Taints++;
-
-    /// <summary>Does the same for the usual sources of a seed, cheaply enough for a library's hot paths.</summary>
-    public static void TaintIfSource(string member)
-    {
-        if (member is "DateTime.Now" or "DateTime.UtcNow" or "DateTimeOffset.Now" or "DateTimeOffset.UtcNow"
-            or "Environment.TickCount" or "Environment.TickCount64" or "Stopwatch.GetTimestamp" or "Guid.NewGuid"
-            or "Random.Shared" or "RandomNumberGenerator.GetInt32" or "RandomNumberGenerator.GetBytes")
-            Taint();
-    }
+    public static void Taint() => HazardCount++;
 
     /// <summary>Ends a mark, and tells whether the value depends on a hazard, directly or through a variable.</summary>
     public static bool Derive<T>(int mark, T value)
     {
         OpenMarks--;
-        if (Taints == mark)
+        if (HazardCount == mark)
             return !Tainted.IsEmpty && BitsOf(value) is { } known && Tainted.ContainsKey(known);
         if (Tainted.Count >= MaxRemembered)
             Tainted.Clear();

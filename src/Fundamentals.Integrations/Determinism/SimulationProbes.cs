@@ -19,11 +19,21 @@ public static class SimulationProbes
     /// <summary>The parameters whose arguments decide whether one of those members is a hazard.</summary>
     public const string Parameters = """
         timeout millisecondsTimeout milliseconds cancellationToken Seed obj keySizeInBits curve padding paddingMode
-        saltSize s input format formats value path meth methodInfo con
+        saltSize continuationOptions s input format formats value path meth methodInfo con
         """;
 
     /// <summary>The class that libraries call instead of this one.</summary>
     public const string LibraryProbes = "Fundamentals.Integrations.LibraryProbes";
+
+    /// <summary>The interface whose constructors count as simulated code, even before a run.</summary>
+    public const string WatchedInterface = nameof(IStateMachine);
+
+    /// <summary>How the labels start whose probes have work to do outside a simulation too.</summary>
+    public const string TrackedLabels = """
+        new Random, base.new Random, new CancellationTokenSource, CancellationTokenSource.CancelAfter, Delegate.,
+        MethodInfo., Marshal., Expression., LambdaExpression., Assembly, ILGenerator., RSA, new RSA, DSA, EC,
+        AsymmetricAlgorithm.
+        """;
 
     /// <summary>What the probes look for, to complete "can't be checked for …".</summary>
     public const string Purpose = "the wall clock or unseeded randomness in a simulation";
@@ -55,14 +65,8 @@ public static class SimulationProbes
     /// <param name="member">The member, such as <c>DateTime.Now</c> or <c>new Timer</c>.</param>
     /// <param name="location">The cell and line.</param>
     /// <param name="constructing">The type whose constructor or initializer uses the member, if any.</param>
-    public static T Used<T>(T value, string member, string location, Type? constructing)
-    {
-        var site = new ProbeSite(location, constructing);
-        value = Tracking.Observe(value, member, site);
-        if (value is not null && site.IsObserved)
-            site.Report(Hazards.Of(member, value));
-        return value;
-    }
+    public static T Used<T>(T value, string member, string location, Type? constructing) =>
+        new ProbeSite(location, constructing).Check(value, member);
 
     /// <inheritdoc cref="Used{T}(T, string, string, Type)"/>
     [EditorBrowsable(EditorBrowsableState.Never)]
@@ -79,15 +83,26 @@ public static class SimulationProbes
         return value;
     }
 
+    /// <summary>Starts watching the creation of a state machine, which <see cref="Constructed"/> ends.</summary>
+    public static int Constructing()
+    {
+        NodeConstruction.Begin();
+        return Seeds.Mark();
+    }
+
+    /// <summary>Returns a state machine whose creation was watched.</summary>
+    public static T Constructed<T>(int mark, T node)
+    {
+        NodeConstruction.End();
+        return Derived(mark, node);
+    }
+
     /// <summary>
     /// Notes an argument for the probe on the call's result, or checks a key that is hashed.
     /// </summary>
     public static T Argument<T>(int mark, T value, string member, string location, Type? constructing)
     {
-        var isUnseeded = Seeds.Derive(mark, value);
-        var site = new ProbeSite(location, constructing);
-        if (!Seeds.TryOffer(member, value, isUnseeded) && (site.IsObserved || Tracking.IsEmit(member)))
-            site.Report(Hazards.OfArgument(member, value, site));
+        new ProbeSite(location, constructing).CheckArgument(value, member, Seeds.Derive(mark, value));
         return value;
     }
 
@@ -106,15 +121,12 @@ public static class SimulationProbes
     /// <summary>Wraps a method group so that each call is checked, wherever the delegate was created.</summary>
     /// <param name="method">The method group.</param>
     /// <param name="wrap">Creates a delegate that calls the method and its probes.</param>
-    /// <param name="isCompared">Whether the result must equal the wrapper of an equal delegate, as for <c>-=</c>.</param>
-    public static T Deferred<T>(T method, Func<T, T> wrap, bool isCompared)
+    /// <returns>The same wrapper for equal delegates, so that <c>-=</c> and collections can find it again.</returns>
+    public static T Deferred<T>(T method, Func<T, T> wrap)
         where T : Delegate
     {
         ArgumentNullException.ThrowIfNull(method);
-        ArgumentNullException.ThrowIfNull(wrap);
-        var wrapper = wrap(method);
-        var first = MethodGroups.InCells.FirstWrapper(method, () => wrapper);
-        return isCompared ? (T)first : wrapper;
+        return (T)MethodGroups.InCells.FirstWrapper(method, () => wrap(method));
     }
 
     /// <summary>Makes an exception in a task that simulated code discards fail the run.</summary>

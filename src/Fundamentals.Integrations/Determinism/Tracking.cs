@@ -41,10 +41,10 @@ internal static class Tracking
 
     public static bool IsEmit(string member) => member is "ILGenerator.Emit" or "ILGenerator.EmitCall";
 
-    /// <summary>Warns about a call that is being emitted into a dynamic method, which can't have probes.</summary>
+    /// <summary>Warns about a static call that is being emitted into a dynamic method, which can't have probes.</summary>
     public static Hazard? OfEmitted(object? operand, ProbeSite site)
     {
-        if (operand is MethodBase method && MemberHazards.Of(method) is { } hazard)
+        if (operand is MethodInfo { IsStatic: true } method && MemberHazards.Of(method) is { } hazard)
             site.Announce(Hazard.Unchecked($"the emitted call of {hazard.Api}", CompiledCode));
         return null;
     }

@@ -46,7 +46,7 @@ public sealed class SimulatedHttpHandler : HttpMessageHandler
     {
         ArgumentNullException.ThrowIfNull(request);
         if (RealTimeout is { } timeout && timeout() != Timeout.InfiniteTimeSpan)
-            throw new LeftSimulationException("HttpClient.Timeout was set, and it runs on the machine's clock. Leave it infinite and say client.Http(timeout: …), which is virtual time.");
+            throw new LeftSimulationException("HttpClient.Timeout was set, and it runs on the wall clock. Leave it infinite and use client.Http(timeout: …), which runs on virtual time.");
         var host = Resolve(request.RequestUri);
         var call = await Read(request, cancellationToken);
         try

@@ -60,7 +60,8 @@ internal sealed class MissingProbes(ImmutableDictionary<string, string> warnings
     {
         if (!tree.GetRoot().DescendantNodes().Any(IsDeferred))
             return false;
-        var writer = new ProbeWriter(probes, new(() => cell.GetSemanticModel(tree)), []);
+        var history = new ProbeHistory().Including(tree.GetRoot(), probes);
+        var writer = new ProbeWriter(probes, new(() => cell.GetSemanticModel(tree)), history);
         writer.Write(tree.GetRoot());
         return writer.Sites.Any(site => site.Ancestors().Any(IsDeferred));
     }

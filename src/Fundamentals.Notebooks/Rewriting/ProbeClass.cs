@@ -6,6 +6,7 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// <summary>The constants of the class behind <c>CellProbes</c>, which <see cref="ProbeSet"/> describes.</summary>
 internal sealed class ProbeClass
 {
+    private readonly string[] _trackedLabels;
     private readonly string _purpose;
     private readonly string _importedBy;
 
@@ -18,6 +19,8 @@ internal sealed class ProbeClass
         Parameters = [.. Words(Constant(type, "Parameters"))];
         KnownAssemblies = [.. Words(Constant(type, "KnownAssemblies"))];
         LibraryProbes = Constant(type, "LibraryProbes");
+        WatchedInterface = Constant(type, "WatchedInterface");
+        _trackedLabels = Constant(type, "TrackedLabels")?.Split(',', StringSplitOptions.TrimEntries) ?? [];
         (_purpose, _importedBy) = (Constant(type, "Purpose") ?? "probed members", importedBy);
     }
 
@@ -37,6 +40,8 @@ internal sealed class ProbeClass
 
     public string? LibraryProbes { get; }
 
+    public string? WatchedInterface { get; }
+
     /// <summary>Reads the class that a submission opts in to; null if it has no such alias.</summary>
     public static ProbeClass? DeclaredIn(CSharpCompilation compilation)
     {
@@ -51,6 +56,10 @@ internal sealed class ProbeClass
 
     public static string[] Words(string? text) =>
         text?.Split([' ', '\r', '\n'], StringSplitOptions.RemoveEmptyEntries) ?? [];
+
+    /// <summary>Tells whether a label starts with one of <c>TrackedLabels</c>, so its probe has no fast path.</summary>
+    public bool IsTracked(string label) =>
+        Array.Exists(_trackedLabels, prefix => label.StartsWith(prefix, StringComparison.Ordinal));
 
     /// <summary>Warns about a cell or library that the session had before the probes.</summary>
     public string CameTooEarly(string code) =>

@@ -8,7 +8,7 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// Probes a collection whose enumeration order can reach the results, unlike one that is sorted or counted.
 /// </summary>
 internal sealed class ProbeEnumerations(
-    ProbeSet probes, ProbeCalls calls, SemanticModel model, HashSet<string> enumeratingCells)
+    ProbeSet probes, ProbeCalls calls, SemanticModel model, IReadOnlySet<string> enumeratingCells)
 {
     private readonly HashSet<ISymbol> _followed = new(SymbolEqualityComparer.Default);
 
@@ -33,7 +33,8 @@ internal sealed class ProbeEnumerations(
     {
         var isListed = probes.IsUnordered(value.Type);
         var mayBeListed = value.Type is { TypeKind: TypeKind.Interface, ContainingNamespace.Name: var space }
-            && space is "Collections" or "Generic" or "Immutable" && value is not IInvocationOperation;
+            && space is "Collections" or "Generic" or "Immutable"
+            && (value as IInvocationOperation)?.TargetMethod.ContainingNamespace?.Name != "Linq";
         if (!(isListed || mayBeListed) || ProbePlacement.IsTargetTyped(value.Syntax))
             return;
         _followed.Clear();
@@ -50,7 +51,7 @@ internal sealed class ProbeEnumerations(
         IPropertyReferenceOperation { Property.IsIndexer: true } or IArrayElementReferenceOperation when isCopy =>
             IsKeyed(value.Type) ? Order.Ignored : Order.Used,
         IPropertyReferenceOperation => Order.Ignored,
-        IForEachLoopOperation loop => IsCommutative(loop.Body) ? Order.Ignored : Order.Used,
+        IForEachLoopOperation loop => IsCommutative(loop.Body) && !HasSideEffects(loop.Body) ? Order.Ignored : Order.Used,
         IInvocationOperation call => FollowCall(call, isCopy, argument: null),
         IArgumentOperation { Parent: IInvocationOperation call } argument => FollowCall(call, isCopy, argument),
         IArgumentOperation { Parent: IObjectCreationOperation copy } when IsCollection(copy.Type) =>
@@ -91,8 +92,10 @@ internal sealed class ProbeEnumerations(
         && call.Arguments[1].Descendants().OfType<IReturnOperation>().ToList() is [{ ReturnedValue: { } key }]
         && (key is ITupleOperation tuple ? tuple.Elements.Any(IsUnique) : IsUnique(key));
 
-    private static bool IsUnique(IOperation key) => key is IParameterReferenceOperation
-        or IPropertyReferenceOperation { Property.Name: "Key", Instance: IParameterReferenceOperation };
+    private static bool IsUnique(IOperation? key) => key is IInvocationOperation { TargetMethod.Name: "ToString" } text
+        ? IsUnique(text.Instance)
+        : key is IParameterReferenceOperation
+            or IPropertyReferenceOperation { Property.Name: "Key", Instance: IParameterReferenceOperation };
 
     // A cell that was compiled with these probes reports its own enumerations, but other code does not.
     private bool IsEnumeratedUnseen(IArgumentOperation? argument) =>
@@ -124,6 +127,7 @@ internal sealed class ProbeEnumerations(
     private bool IsCommutative(IOperation? statement) => statement switch
     {
         null or IVariableDeclarationGroupOperation or IIncrementOrDecrementOperation => true,
+        IReturnOperation { Kind: OperationKind.Return } found => found.ReturnedValue?.ConstantValue.HasValue == true,
         IBranchOperation branch => branch.BranchKind == BranchKind.Continue,
         IBlockOperation block => block.Operations.All(IsCommutative),
         IExpressionStatementOperation expression => IsCommutative(expression.Operation),
@@ -131,14 +135,28 @@ internal sealed class ProbeEnumerations(
         IForEachLoopOperation inner => IsCommutative(inner.Body),
         ICompoundAssignmentOperation sum => sum.Type?.IsValueType == true,
         ISimpleAssignmentOperation { Value: IInvocationOperation { TargetMethod.Name: "Max" or "Min" } } => true,
-        ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Property.IsIndexer: true } } => true,
+        ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Property.IsIndexer: true } entry } =>
+            ForgetsOrder(entry.Instance),
         IInvocationOperation { TargetMethod: var method } call when IsCollection(method.ContainingType) =>
-            method.Name is "Remove" or "TryRemove" or "TryAdd" or "TryUpdate"
-            || method.ContainingType.Name.Contains("Set", StringComparison.Ordinal)
-            || method.ContainingType.Name.Contains("Dictionary", StringComparison.Ordinal)
-            || IsSortedLater(call.Instance),
+            method.Name is "Remove" or "TryRemove" or "TryUpdate" || ForgetsOrder(call.Instance),
         _ => false,
     };
+
+    // A random draw, a message or a running number ties each element to its position.
+    private static bool HasSideEffects(IOperation body) => body.Descendants().Any(operation => operation switch
+    {
+        IIncrementOrDecrementOperation => operation.Parent is not IExpressionStatementOperation,
+        IInvocationOperation { TargetMethod.ContainingType: var owner } => !IsCollection(owner)
+            && owner is { IsValueType: false, Name: not ("Math" or "String" or "Enumerable") },
+        _ => operation is IAwaitOperation,
+    });
+
+    // A plain dictionary or set enumerates in the order of insertion, so it is a copy like any other.
+    private bool ForgetsOrder(IOperation? collection) => collection is not null
+        && (!KeepsOrder(collection.Type) || IsSortedLater(collection)
+            || ((IsKeyed(collection.Type) || collection.Type?.Name.EndsWith("Set", StringComparison.Ordinal) == true)
+                && model.GetSymbolInfo(collection.Syntax).Symbol is { } variable
+                && FollowVariable(variable, collection) == Order.Ignored));
 
     private bool IsSortedLater(IOperation? list) =>
         list is not null && model.GetSymbolInfo(list.Syntax).Symbol is { } variable

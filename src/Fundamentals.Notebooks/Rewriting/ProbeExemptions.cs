@@ -1,7 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Microsoft.CodeAnalysis.Operations;
 
 namespace Fundamentals.Notebooks.Rewriting;
 
@@ -10,15 +9,8 @@ internal static class ProbeExemptions
 {
     private const string HashMethod = nameof(GetHashCode);
 
-    public static bool Cover(ProbedUse use) => IsReplaceableDefault(use.Operation)
-        || ((use.Member.Name == HashMethod || use.Member.ContainingType.Name == "HashCode") && ServesEquality(use));
-
-    // `Clock { get; init; } = TimeProvider.System` may never be used. If it is, the probes on its members notice.
-    private static bool IsReplaceableDefault(IOperation use) => use is IPropertyReferenceOperation
-    {
-        Property: { IsStatic: true, Type.IsReferenceType: true },
-        Parent: IPropertyInitializerOperation { InitializedProperties: [{ IsReadOnly: false }] },
-    };
+    public static bool Cover(ProbedUse use) =>
+        (use.Member.Name == HashMethod || use.Member.ContainingType.Name == "HashCode") && ServesEquality(use);
 
     private static bool ServesEquality(ProbedUse use)
     {

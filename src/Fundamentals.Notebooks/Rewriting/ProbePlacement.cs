@@ -98,13 +98,10 @@ internal sealed class ProbePlacement(ProbeSet probes, ProbeCalls calls)
             || ProbeCalls.NameOf(type).Contains("<anonymous", StringComparison.Ordinal))
             return;
 
-        // The operands of +=, -= and == must stay equal to each other, so they share one wrapper.
-        var isCompared = use.Operation.Parent!.Parent
-            is IEventAssignmentOperation or ICompoundAssignmentOperation or IBinaryOperation;
         var parameters = string.Join(',', invoke.Parameters.Select(parameter => NameOf(parameter, declares: true)));
         var wrapper = $"__method=>({parameters})=>{BodyOf(use, plan, invoke)}";
         calls.Cast(use.Syntax, ProbeCalls.NameOf(type));
-        calls.Around(use.Syntax, new Probe(probes.Target, "Deferred", $",{wrapper},{(isCompared ? "true" : "false")}"));
+        calls.Around(use.Syntax, new Probe(probes.Target, "Deferred", $",{wrapper}"));
     }
 
     private string BodyOf(ProbedUse use, ProbePlan plan, IMethodSymbol invoke)

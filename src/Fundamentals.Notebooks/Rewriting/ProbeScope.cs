@@ -9,7 +9,7 @@ namespace Fundamentals.Notebooks.Rewriting;
 internal sealed class ProbeScope
 {
     private readonly HashSet<string> _assemblies = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _enumeratingCells = new(StringComparer.Ordinal);
+    private ProbeHistory _history = new();
     private MissingProbes _missing = MissingProbes.None;
 
     /// <summary>Gets the probes, or null until a cell opts in.</summary>
@@ -18,9 +18,8 @@ internal sealed class ProbeScope
     /// <summary>Creates an independent copy.</summary>
     public ProbeScope Copy()
     {
-        var copy = new ProbeScope { Probes = Probes, _missing = _missing };
+        var copy = new ProbeScope { Probes = Probes, _history = _history, _missing = _missing };
         copy._assemblies.UnionWith(_assemblies);
-        copy._enumeratingCells.UnionWith(_enumeratingCells);
         return copy;
     }
 
@@ -41,7 +40,7 @@ internal sealed class ProbeScope
         if (Probes is null)
             _missing = _missing.After(cell, added);
         else if (Probes.ProbesEnumerations)
-            _enumeratingCells.Add(cell.AssemblyName!);
+            _history = _history with { EnumeratingCells = _history.EnumeratingCells.Add(cell.AssemblyName!) };
     }
 
     /// <summary>Computes a cell's edits, and then fewer in case those don't compile. None without probes.</summary>
@@ -56,11 +55,14 @@ internal sealed class ProbeScope
         Probes = probes = _assemblies.Any(probes.IsLibrary) ? probes.WithAllGroups() : probes;
         if (addsPackages || root.GetReferenceDirectives().Count > 0)
             probes = probes.WithAllGroups();
-        var complete = new ProbeWriter(probes, model, _enumeratingCells);
-        yield return complete.Write(root);
+        _history = _history.Including(root, probes);
+        var complete = new ProbeWriter(probes, model, _history);
+        var edits = complete.Write(root);
+        _history = _history with { HasProbes = _history.HasProbes || complete.Sites.Any() };
+        yield return edits;
 
         // Fewer probes can't fix an error in the cell itself.
         if (!model.Value.GetDiagnostics().Any(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error))
-            yield return new ProbeWriter(probes, model, _enumeratingCells).ReportAsUnprobed(root, complete.Sites);
+            yield return new ProbeWriter(probes, model, _history).ReportAsUnprobed(root, complete.Sites);
     }
 }

@@ -18,7 +18,8 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// named in the constant <c>Parameters</c>) or <c>outcome</c> (such an argument and then the result, for the overloads
 /// that have one). <c>bare</c> selects the overload without parameters, and passes the instance if there is one, or
 /// else the result. <c>base</c> prefixes the labels of a call through <c>base</c>. <c>any</c> is followed by a
-/// namespace and types, and selects all their members.
+/// namespace and types, and selects all their members. <c>read</c> (no members) passes a variable of the type
+/// wherever it is matched, formatted or handed to compiled code.
 /// </para>
 /// <para>
 /// The constant <c>OptionalMembers</c> has more such lines, in groups that start with "when Word…". A group applies
@@ -68,7 +69,8 @@ internal sealed class ProbeSet
     public bool ProbesEnumerations { get; }
 
     /// <summary>Gets a value indicating whether any name could be a probed member.</summary>
-    public bool NeedsAllNames => ProbesNativeCalls || _types.Contains(("any", AllMembers));
+    public bool NeedsAllNames =>
+        ProbesNativeCalls || _types.Contains(("any", AllMembers)) || _types.Contains(("read", AllMembers));
 
     /// <summary>Reads the probes that a submission opts in to; null if it has no such alias.</summary>
     public static ProbeSet? DeclaredIn(CSharpCompilation compilation) =>
@@ -107,6 +109,9 @@ internal sealed class ProbeSet
 
     public bool IsInstanceMember(string name) => _instanceMembers.Contains(name);
 
+    public bool IsWatched(ITypeSymbol? type) =>
+        type is INamedTypeSymbol && _types[("read", AllMembers)].Contains(NameOf(type), StringComparer.Ordinal);
+
     public bool IsUnordered(ITypeSymbol? type) => type is INamedTypeSymbol && IsUnordered(NameOf(type));
 
     public bool IsUnordered(string type) => LabelOf("unordered", type, "GetEnumerator") is not null;
@@ -118,7 +123,7 @@ internal sealed class ProbeSet
         assembly, static (name, known) => !known.Contains(name) && !IsFramework(name), Class.KnownAssemblies);
 
     /// <summary>Tells from syntax alone whether a name could be a listed member, so most cells skip binding.</summary>
-    public bool MayContain(SimpleNameSyntax name)
+    public bool MayContain(SimpleNameSyntax name, IReadOnlySet<string> aliases)
     {
         var text = name.Identifier.ValueText;
         var qualifier = (name.Parent as MemberAccessExpressionSyntax)?.Expression;
@@ -127,9 +132,10 @@ internal sealed class ProbeSet
         if (qualifier is PredefinedTypeSyntax)
             return _types.Contains(("result", text)); // Spares every `string.Join`.
 
-        // A static member is qualified by a type, which is capitalized, or not at all after `using static`.
+        // A static member is qualified by an alias or a capitalized type, or not at all after `using static`.
         return _instanceMembers.Contains(text) || (_types.Contains(("static", text))
-            && (qualifier is null || qualifier.GetLastToken().ValueText is [>= 'A' and <= 'Z', ..]));
+            && (qualifier?.GetLastToken().ValueText is not { } owner
+                || owner is [>= 'A' and <= 'Z', ..] || aliases.Contains(owner)));
     }
 
     private ProbeSet With(string[] groups) => new(
@@ -140,6 +146,7 @@ internal sealed class ProbeSet
     private static IEnumerable<(string Kind, string Name, string Type)> EntriesOf(string[] line) => line switch
     {
         ["any", var space, .. var types] => types.Select(type => ("any", AllMembers, $"{space}.{type}")),
+        ["read", var type] => [("read", AllMembers, type)],
         ["new", var type] => [("new", ".ctor", type)],
         [var kind, var type, .. var members] => members.Select(member => (kind, member, type)),
         _ => [],

@@ -7,23 +7,20 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// <summary>Finds the code in one cell that a <see cref="ProbeSet"/> wants to observe, and wraps it in probes.</summary>
 /// <remarks>
 /// Listed members go through <c>Used</c> and <c>Argument</c>, method groups through <c>Deferred</c>, integers computed
-/// from any of these through <c>Derived</c>, and the task in <c>_ = task</c> through <c>Discarded</c>. Each returns its
-/// value.
+/// from any of these through <c>Derived</c>, new objects of the <c>WatchedInterface</c> through <c>Constructed</c>,
+/// and the task in <c>_ = task</c> through <c>Discarded</c>. Each returns its value.
 /// </remarks>
 internal sealed class ProbeWriter
 {
     private readonly ProbeSet _probes;
     private readonly Lazy<SemanticModel> _model;
-    private readonly HashSet<string> _enumeratingCells;
+    private readonly ProbeHistory _history;
     private readonly ProbeCalls _calls;
     private readonly ProbePlacement _placement;
 
-    /// <param name="probes">What to observe.</param>
-    /// <param name="model">The cell's meaning.</param>
-    /// <param name="enumeratingCells">The assemblies of the earlier cells whose enumerations have probes.</param>
-    public ProbeWriter(ProbeSet probes, Lazy<SemanticModel> model, HashSet<string> enumeratingCells)
+    public ProbeWriter(ProbeSet probes, Lazy<SemanticModel> model, ProbeHistory history)
     {
-        (_probes, _model, _enumeratingCells) = (probes, model, enumeratingCells);
+        (_probes, _model, _history) = (probes, model, history);
         _calls = new ProbeCalls(probes.Target, model);
         _placement = new ProbePlacement(probes, _calls);
     }
@@ -37,11 +34,15 @@ internal sealed class ProbeWriter
         ProbeUses(root);
         if (_probes.ProbesEnumerations)
             ProbeEnumerations(root);
-        if (_calls.IsEmpty)
-            return new TextEdits();
         foreach (var variable in root.DescendantNodes().OfType<VariableDeclaratorSyntax>())
             ProbeVariable(variable);
-        return _calls.ToEdits(root);
+        if (!_calls.IsEmpty || _history.HasProbes || _probes.NeedsAllNames)
+        {
+            foreach (var creation in root.DescendantNodes().OfType<BaseObjectCreationExpressionSyntax>())
+                WatchConstruction(creation);
+        }
+
+        return _calls.IsEmpty ? new TextEdits() : _calls.ToEdits(root);
     }
 
     /// <summary>Computes edits that only report the code around some sites, whose probes did not compile.</summary>
@@ -54,10 +55,10 @@ internal sealed class ProbeWriter
 
     private void ProbeUses(SyntaxNode root)
     {
-        var mayConstruct = MayConstruct(root);
+        var mayConstruct = _probes.NeedsAllNames || _history.NamesConstructor;
         foreach (var node in root.DescendantNodes())
         {
-            if (node is SimpleNameSyntax name && (_probes.NeedsAllNames || _probes.MayContain(name)))
+            if (node is SimpleNameSyntax name && (_probes.NeedsAllNames || _probes.MayContain(name, _history.Aliases)))
                 ProbeMember(name);
             else if (node is ObjectCreationExpressionSyntax creation && MayConstruct(creation.Type))
                 ProbeUse(creation);
@@ -73,7 +74,7 @@ internal sealed class ProbeWriter
 
     private void ProbeEnumerations(SyntaxNode root)
     {
-        var enumerations = new ProbeEnumerations(_probes, _calls, _model.Value, _enumeratingCells);
+        var enumerations = new ProbeEnumerations(_probes, _calls, _model.Value, _history.EnumeratingCells);
         foreach (var expression in root.DescendantNodes().OfType<ExpressionSyntax>())
         {
             if (_model.Value.GetOperation(expression) is { IsImplicit: false } value && DataAround(value) is null)
@@ -81,19 +82,32 @@ internal sealed class ProbeWriter
         }
     }
 
-    private bool MayConstruct(SyntaxNode code) => _probes.NeedsAllNames || code.DescendantTokens().Any(token =>
-        _probes.IsConstructor(token.ValueText) && token.Parent?.Parent is not MemberAccessExpressionSyntax);
+    private bool MayConstruct(TypeSyntax type) => _probes.NeedsAllNames || type.DescendantTokens().Any(token =>
+        _probes.IsConstructor(token.ValueText) || _history.Aliases.Contains(token.ValueText));
 
     private void ProbeMember(SimpleNameSyntax name)
     {
         var syntax = ProbedUse.SyntaxOf(name);
         var operation = _model.Value.GetOperation(syntax);
+        if (operation is IFieldReferenceOperation or ILocalReferenceOperation or IParameterReferenceOperation
+            or IPropertyReferenceOperation && _probes.IsWatched(operation.Type) && IsHandedOver(operation))
+            _calls.Around(syntax, Used(syntax, "read.Value"));
         var member = (operation as IDynamicInvocationOperation)?.Operation ?? operation;
         if (member is not IDynamicMemberReferenceOperation { Instance: { Type: IDynamicTypeSymbol } receiver } dynamic)
             ProbeUse(syntax);
         else if (_probes.NeedsAllNames || _probes.IsInstanceMember(dynamic.MemberName))
             _placement.PlaceOnDynamic(receiver.Syntax, Used(syntax, $"dynamic.{dynamic.MemberName}"));
     }
+
+    // Patterns, formatting and compiled code use the value where no probe can go.
+    private static bool IsHandedOver(IOperation value) => DataAround(value) is null && value.Parent switch
+    {
+        IConversionOperation conversion => IsHandedOver(conversion),
+        IArgumentOperation { Parameter: { RefKind: RefKind.None, Locations: [{ IsInMetadata: true }, ..] } } => true,
+        IIsPatternOperation { Pattern: IRecursivePatternOperation } or ISwitchExpressionOperation or ISwitchOperation =>
+            true,
+        var parent => parent is IInterpolationOperation or IBinaryOperation { OperatorKind: BinaryOperatorKind.Add },
+    };
 
     private void ProbeUse(SyntaxNode syntax)
     {
@@ -136,15 +150,39 @@ internal sealed class ProbeWriter
             _calls.Around(discard.Right, new Probe(_probes.Target, "Discarded", "," + Probe.LocationOf(discard)));
     }
 
-    // As in `var seed = Environment.TickCount`. A mark belongs to one thread, so it cannot span an await.
+    // As in `var seed = Environment.TickCount`.
     private void ProbeVariable(VariableDeclaratorSyntax variable)
     {
         if (variable.Initializer?.Value is { } value and not RefExpressionSyntax
             && _calls.AreInside(value)
-            && !value.DescendantNodesAndSelf().OfType<AwaitExpressionSyntax>().Any()
             && _model.Value.GetTypeInfo(value).Type?.SpecialType
                 is >= SpecialType.System_Int32 and <= SpecialType.System_UInt64)
-            _calls.Around(value, new Probe(_probes.Target, "Derived", "", $"{_probes.Target}.Mark(),"));
+            Watch(value, "Mark", "Derived");
+    }
+
+    // The constructor may call helpers, whose probes can't tell from their own position that it's running.
+    private void WatchConstruction(BaseObjectCreationExpressionSyntax creation)
+    {
+        var mayBeDerived = creation is ObjectCreationExpressionSyntax { Type: var name }
+            ? name.DescendantTokens().Any(token => _history.DerivedTypes.Contains(token.ValueText))
+            : !_history.DerivedTypes.IsEmpty;
+        if (!(mayBeDerived || _probes.NeedsAllNames)
+            || _model.Value.GetOperation(creation) is not { Type: { IsRefLikeType: false } type } operation
+            || _probes.Class.KnownAssemblies.Contains(type.ContainingAssembly?.Name ?? "")
+            || !type.AllInterfaces.Any(contract => contract.Name == _probes.Class.WatchedInterface)
+            || DataAround(operation) is not null)
+            return;
+        if (Watch(creation, "Constructing", "Constructed") && creation is ImplicitObjectCreationExpressionSyntax unnamed)
+            _calls.NameType(unnamed, type);
+    }
+
+    // A mark belongs to one thread, so it cannot span an await.
+    private bool Watch(ExpressionSyntax value, string begin, string end)
+    {
+        if (value.DescendantNodesAndSelf().OfType<AwaitExpressionSyntax>().Any())
+            return false;
+        _calls.Around(value, new Probe(_probes.Target, end, "", $"{_probes.Target}.{begin}(),"));
+        return true;
     }
 
     private ProbedUse? Bind(SyntaxNode node) =>

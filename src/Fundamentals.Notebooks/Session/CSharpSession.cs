@@ -180,7 +180,11 @@ public sealed partial class CSharpSession : IDisposable
             try
             {
                 foreach (var step in _steps.Of(code, cell, sink, part => Provide(part, sink, interruption.Token), _language.Add, interruption.Token))
+                {
+                    // Type.GetType in the host's libraries must find the session's copy of a library with probes.
+                    using var reflection = _loadContext.EnterContextualReflection();
                     step.Value = interruption.Guard(() => _thread.RunCell(step.RunAsync, CellInterruption.CleanUpTime, interruption.Token));
+                }
             }
             finally
             {

@@ -7,9 +7,12 @@ namespace Fundamentals.Notebooks.Session;
 /// <param name="addProbes">The rewriter. It is passed in so that the browser, which needs none, can trim it.</param>
 internal sealed class ProbedLibraries(Func<string, ProbeSet, AssemblyImage?> addProbes)
 {
-    // Cells and the host exchange objects of these, so both must use the same copy.
+    // Cells and the host exchange objects of these, so both must use the same copy. Roslyn is also too large to rewrite.
     private static readonly string[] HostApi =
-        ["Fundamentals.Notebooks", "Microsoft.DotNet.Interactive", "Microsoft.AspNetCore.Html.Abstractions"];
+    [
+        "Fundamentals.Notebooks", "Microsoft.DotNet.Interactive", "Microsoft.AspNetCore.Html.Abstractions",
+        "Microsoft.CodeAnalysis",
+    ];
 
     private readonly SortedSet<string> _loadedEarlier = new(StringComparer.Ordinal);
     private readonly Lock _lock = new();

@@ -76,8 +76,9 @@ public sealed partial class ClockSourceTests
             .SelectMany(folder => Directory.GetFiles(folder, "*.dll")).SelectMany(UsersIn).ToHashSet();
 
         Assert.Contains("System.IO.Compression.ZipArchiveEntry", users);
-        Assert.Empty(users.Except(listed).Select(WithoutSystem).Where(type => !reviewed.Exists(name =>
-            type == name || (name.EndsWith('.') && type.StartsWith(name, StringComparison.Ordinal)))));
+        Assert.All(users.Except(listed).Select(WithoutSystem), type => Assert.True(
+            reviewed.Exists(name => type == name || (name.EndsWith('.') && type.StartsWith(name, StringComparison.Ordinal))),
+            $"Add {type} to ProbedMembers, or give the reason why it needs no probe."));
     }
 
     private static List<string> UsersIn(string file)

@@ -24,6 +24,7 @@ internal static class CompiledLibrary
         var pipeline = new Pipeline(new Pass(), new Pass(), new Expire());
         var (coin, shuffler, signer) = (new Coin(), new Shuffler(), new Signer());
         var (entries, nextDelay, compiled) = (ledger.Take(1), Backoff.Bind(unseeded), Dates.Compile());
+        var (fixedShuffler, timed) = (new Shuffler(1), Shuffler.Timed(42, isVerbose: false));
         class RushInvoice : Invoice<int>;
         class FrozenPolicy : Policy
         {
@@ -44,7 +45,7 @@ internal static class CompiledLibrary
             _ = (new FrozenPolicy().IsDue(), new Pipeline(new Pass()).Run(), -new Money());
             new List<IStep>().Add(new Expire());
             Ids.Format(1);
-            _ = (Ids.Debug(isOn: false), new Coin(1).Flip(), new Shuffler(1).Pick(), Backoff.Bind(seeded)());
+            _ = (Ids.Debug(isOn: false), new Coin(1).Flip(), fixedShuffler.Pick(), timed.Next(), Backoff.Bind(seeded)());
             _ = (Shards.Of(7), new HashSet<Shards.Key> { new("tea") }, Shards.Total(), Dates.Parse("2030-03-04"));
             _ = (Backoff.IsCancelled(default), Backoff.TryEnter(new SemaphoreSlim(1)), Shards.OfSpan("tea"));
         });
@@ -81,13 +82,18 @@ internal static class CompiledLibrary
         ("new Random() in Coin.Flip", "coin.Flip();"),
         ("new Random() in Backoff.Bind", "nextDelay();"),
         ("a Random seeded from the wall clock or another random source in Shuffler.Pick", "shuffler.Pick();"),
+        ("a Random seeded from the wall clock or another random source in Shuffler.PickAgain", "shuffler.PickAgain();"),
+        ("a Random seeded from the wall clock or another random source in Shuffler.PickOnce", "shuffler.PickOnce();"),
+        ("DateTime.UtcNow in Dates.Query", "Dates.Query();"),
+        ("String.GetHashCode in Customer.Bucket", "_ = new Shards.Customer(\"Ann\").Bucket;"),
+        ("the work that Task.Run moves to another thread in Backoff.Offload", "_ = Backoff.Offload();"),
         ("Task.Delay in Backoff.SleepAsync", "_ = Backoff.SleepAsync();"),
-        ("a CancellationTokenSource timeout in Backoff.IsCancelled", "Backoff.IsCancelled(token);"),
+        ("a CancellationTokenSource timeout in Backoff.IsCancelled", "Backoff.IsCancelled(new[] { token }[0]);"),
         ("the timeout of SemaphoreSlim.Wait in Backoff.TryEnter", "Backoff.TryEnter(new SemaphoreSlim(0));"),
         ("String.GetHashCode in Shards.Of", "Shards.Of(\"tea\");"),
         ("ValueTuple.GetHashCode in Shards.Of", "Shards.Of((1, 2));"),
-        ("what depends on the order of this ConcurrentDictionary in Shards.First", "Shards.First();"),
-        ("DateTime.Parse without a year in Dates.Parse", "Dates.Parse(\"10:00\");"),
+        ("the order of this ConcurrentDictionary in Shards.First", "Shards.First();"),
+        ("the current date that DateTime.Parse fills in in Dates.Parse", "Dates.Parse(\"10:00\");"),
         ("DateTime.Now in Dates.Compile", "compiled();"),
         ("new ActivityEvent in Dates.Event", "Dates.Event();"),
         ("Next through dynamic in Backoff.Dynamic", "Backoff.Dynamic(unseeded);"),
@@ -199,6 +205,7 @@ internal static class CompiledLibrary
             public static int Jitter(Random random = null) => (random ?? Random.Shared).Next();
             public static async Task SleepAsync() => await Task.Delay(TimeSpan.FromHours(1));
             public static Task WaitAsync(TimeProvider time) => Task.Delay(TimeSpan.FromSeconds(1), time);
+            public static Task Offload() => Task.Run(() => { });
             public static bool IsCancelled(CancellationToken token) => token.IsCancellationRequested;
             public static bool TryEnter(SemaphoreSlim gate) => gate.Wait(1, CancellationToken.None);
             public static Func<int> Bind(Random random) => random.Next;
@@ -220,7 +227,20 @@ internal static class CompiledLibrary
         public class Shuffler(int? seed = null)
         {
             readonly Random random = new(seed ?? Environment.TickCount);
+            readonly Random derived = new(Random.Shared.Next());
+            readonly Random stored = Stored();
+            static int lastSeed;
             public int Pick() => random.Next(9);
+            public int PickAgain() => derived.Next(9);
+            public int PickOnce() => stored.Next(9);
+            static Random Stored() { lastSeed = Environment.TickCount | 1 << 30; return new(lastSeed); }
+            public static Random Timed(int seed, bool isVerbose)
+            {
+                var start = System.Diagnostics.Stopwatch.GetTimestamp();
+                if (isVerbose)
+                    start++;
+                return start == 0 ? null : new(seed);
+            }
         }
         public class Signer
         {
@@ -231,6 +251,11 @@ internal static class CompiledLibrary
         {
             static readonly ConcurrentDictionary<string, int> Loads = new() { ["a"] = 1, ["b"] = 2 };
             public record Key(string Name);
+            public class Customer(string name)
+            {
+                public int Bucket => name.GetHashCode() & 7;
+                public override int GetHashCode() => Bucket;
+            }
             public static int Of<T>(T key) => key.GetHashCode() % 3;
             public static int OfSpan(string key) => Hash<ReadOnlySpan<char>>(new ByLength(), key);
             public static string First() => Loads.First().Key;
@@ -246,6 +271,7 @@ internal static class CompiledLibrary
         public static class Dates
         {
             public static DateTime Parse(string text) => DateTime.Parse(text.AsSpan());
+            public static int Query() => new DateTime[1].AsQueryable().Count(date => date < DateTime.UtcNow);
             public static object Cookie() => new System.Net.Cookie();
             public static string Event() { var paid = new System.Diagnostics.ActivityEvent("paid"); return paid.Name; }
             public static Func<DateTime> Compile() => ((Expression<Func<DateTime>>)(() => DateTime.Now)).Compile();

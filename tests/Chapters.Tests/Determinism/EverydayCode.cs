@@ -6,6 +6,7 @@ internal static class EverydayCode
     /// <summary>An earlier cell, with helpers and objects that are created outside any simulation.</summary>
     public const string Setup = """
         using Polly;
+        using dt = System.DateTime;
         using Stopwatch = System.Diagnostics.Stopwatch;
         var hour = TimeSpan.FromHours(1);
         var watch = Stopwatch.StartNew();
@@ -97,6 +98,17 @@ internal static class EverydayCode
         {
             public override DateTimeOffset GetUtcNow() => base.GetUtcNow().AddSeconds(1);
         }
+        class Poller
+        {
+            public Timer Timer;
+            public TimeProvider Clock = TimeProvider.System;
+            public Random Random { get; init; } = new();
+        }
+        class SlowHandler : HttpMessageHandler
+        {
+            protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage _, CancellationToken __) => new();
+        }
+        IEnumerable<string> Tags() => tags;
         class Spinner(int seed) : Random(seed);
         var shelf = System.Collections.Frozen.FrozenSet.ToFrozenSet(new Sku[] { new("tea"), new("jam") });
         """;
@@ -135,6 +147,14 @@ internal static class EverydayCode
             new System.Diagnostics.ActivityEvent("paid", sim.GetUtcNow());
             _ = (new FixedClock().GetLocalNow(), new Spinner(1).Next());
             _ = (DateTime.Parse("2030-03-04 10:00"), DateTime.Parse("3/4/26"), DateTime.ParseExact("2030", "yyyy", null));
+            DateTime.TryParseExact("n/a", "yyyy-MM-dd", null, default, out _);
+            new Poller { Clock = sim, Random = seeded }.Random.Next();
+            await ann.Delay(1.Seconds).ContinueWith(_ => { }, TaskContinuationOptions.ExecuteSynchronously);
+            bool HasMany() { foreach (var item in stock) { if (item.Value > 1) return true; } return false; }
+            var doubled = new Dictionary<string, int>();
+            foreach (var item in stock) doubled[item.Key] = 2 * item.Value;
+            if (!HasMany() || doubled["jam"] != 4 || !new HashSet<Func<int>> { seeded.Next }.Remove(seeded.Next))
+                throw new InvalidOperationException("A probe changed a result.");
             _ = await Task.WhenAny(Task.Delay(1.Seconds, sim), ann.Delay(hour), ann.Delay(hour));
             _ = (stock.ToDictionary()["tea"], stock.OrderBy(item => item.Value).ThenBy(item => item.Key).First());
             typeof(Simulation).GetMethod("GetUtcNow").Invoke(sim, null);
@@ -223,14 +243,14 @@ internal static class EverydayCode
         ("the order of this ImmutableHashSet", "FirstOf(tags);"),
         ("the order of this Hashtable",
             "new System.Collections.Hashtable { [\"a\"] = 1, [\"b\"] = 2 }.Keys.Cast<string>().First();"),
-        ("what depends on the order of this ConcurrentDictionary", "FirstOf(stock.Keys);"),
+        ("the order of this ConcurrentDictionary", "FirstOf(stock.Keys);"),
         ("SQL's random()", "Sql($\"INSERT INTO orders VALUES (RANDOM(), 1)\");"),
         ("SQL's CURRENT_TIMESTAMP in a default of orders", "Sql($\"INSERT INTO orders(id) VALUES (1)\");"),
         ("the order of this ConcurrentDictionary", "stock.OrderBy(item => item.Value).First();"),
         ("the order of this ConcurrentDictionary", "stock.ToDictionary().Keys.First();"),
         ("the order of this ImmutableHashSet", "var copy = new HashSet<string>(tags); copy.First();"),
         ("the order of this FrozenSet", "shelf.First();"),
-        ("what depends on the order of this ConcurrentDictionary", "System.Text.Json.JsonSerializer.Serialize(stock);"),
+        ("the order of this ConcurrentDictionary", "System.Text.Json.JsonSerializer.Serialize(stock);"),
         ("Task.Delay", "await Task.WhenAny(ann.Delay(1.Seconds), deadline);"),
         ("Task.Delay", "await Task.WhenAny(ann.Delay(1.Seconds), ann.Delay(hour), deadline);"),
         ("Task.Delay", "_ = deadline.IsCompleted;"),
@@ -239,11 +259,27 @@ internal static class EverydayCode
         ("the base class's TimeProvider.GetUtcNow", "new SkewedClock().GetUtcNow();"),
         ("new Random()", "new StreamAdapter(ann.Random).Next();"),
         ("new Random()", "Activator.CreateInstance<Dice>().Next(6);"),
-        ("DateTime.Parse without a year", "DateTime.Parse(\"10:26\");"),
-        ("DateTimeOffset.TryParse without a year", "DateTimeOffset.TryParse(\"March 4\".AsSpan(), out _);"),
-        ("DateTime.ParseExact without a year", "DateTime.ParseExact(\"1026\", \"HHmm\", null);"),
+        ("the current date that DateTime.Parse fills in", "DateTime.Parse(\"10:26\");"),
+        ("the current date that DateTimeOffset.TryParse fills in",
+            "DateTimeOffset.TryParse(\"March 4\".AsSpan(), out _);"),
+        ("the current date that DateTime.ParseExact fills in", "DateTime.ParseExact(\"1026\", \"HHmm\", null);"),
         ("new ActivityEvent", "new System.Diagnostics.ActivityEvent(\"paid\");"),
         ("Activity.Start", "new System.Diagnostics.Activity(\"buy\").SetStartTime(DateTime.UnixEpoch).Start().Stop();"),
+        ("the order of this ImmutableHashSet", "foreach (var tag in Tags()) ann.Note(tag);"),
+        ("the order of this ImmutableHashSet", "var sum = 0; foreach (var tag in tags) sum += tag[0] * seeded.Next(9);"),
+        ("the order of this ImmutableHashSet",
+            "var rank = new Dictionary<string, int>(); foreach (var tag in tags) rank.Add(tag, 1); rank.First();"),
+        ("Tuple.GetHashCode", "_ = Tuple.Create(\"tea\", 1).GetHashCode() % 3;"),
+        ("a CancellationTokenSource timeout", "await new MemoryStream().WriteAsync(new byte[1], token);"),
+        ("Stopwatch", "_ = watch is { ElapsedMilliseconds: > 5 };"),
+        ("Stopwatch", "ann.Note($\"Took {watch}\");"),
+        ("DateTime.UtcNow", "_ = dt.UtcNow;"),
+        ("Timer", "new Poller().Timer = new(_ => { });"),
+        ("HttpClient.Timeout", "await new HttpClient(new SlowHandler()).GetAsync(\"http://shop\");"),
+        ("the work that Task.Run moves to another thread", "_ = Task.Run(() => { });"),
+        ("the work that Parallel.For moves to another thread", "Parallel.For(0, 1, _ => { });"),
+        ("the work that Task.WhenEach moves to another thread", "Task.WhenEach(ann.Delay(hour));"),
+        ("the work that Task.ContinueWith moves to another thread", "ann.Delay(hour).ContinueWith(_ => { });"),
         ("Enumerable.Shuffle", "new[] { 1, 2 }.Shuffle().First();"),
         ("RandomNumberGenerator", "System.Security.Cryptography.RandomNumberGenerator.Fill(new byte[1].AsSpan());"),
         ("this Polly pipeline", "await breaker.ExecuteAsync(async _ => 1);"),
@@ -277,5 +313,6 @@ internal static class EverydayCode
     public static void AssertWarnsOf(IEnumerable<(string Api, string Script)> hazards, string output) => Assert.Equal(
         hazards.Select(hazard => hazard.Api),
         output.Split("Warning: ").Skip(1)
-            .Select(text => text.Split([": ", " runs on", " ignores", " could not"], StringSplitOptions.None)[1]));
+            .Select(text => text.Split(
+                [": ", " runs on", " ignores", " could not", " may differ"], StringSplitOptions.None)[1]));
 }

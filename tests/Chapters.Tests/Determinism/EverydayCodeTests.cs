@@ -25,7 +25,7 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
     public async Task Run_ManySimulations_WarnsOncePerExecutionOfTheCell()
     {
         const string Sweep = "for (var i = 0; i < 3; i++) Simulate(async (_, _) => Stamp());";
-        const string Warning = "Warning: Cell 2, line 9: DateTime.UtcNow runs on the wall clock, not on virtual time, "
+        const string Warning = "Warning: Cell 2, line 10: DateTime.UtcNow runs on the wall clock, not on virtual time, "
             + "so the results may be wrong. In a simulation, use sim.GetUtcNow() or node.Now.\n";
 
         Assert.Equal(Warning, await RunAsync(Sweep));
@@ -41,12 +41,45 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             paused.RunFor(1.Seconds);
             """));
 
-        Assert.StartsWith("Warning: Cell 2, line 9: DateTime.UtcNow", await RunAsync("paused.Run();"));
+        Assert.StartsWith("Warning: Cell 2, line 10: DateTime.UtcNow", await RunAsync("paused.Run();"));
     }
 
     [Fact]
     public async Task New_StateMachineWithRandomInitialState_Warns() =>
-        Assert.StartsWith("Warning: Cell 2, line 28: Guid.NewGuid ignores", await RunAsync("new Cart();"));
+        Assert.StartsWith("Warning: Cell 2, line 29: Guid.NewGuid ignores", await RunAsync("new Cart();"));
+
+    [Fact]
+    public async Task New_StateMachineWhoseConstructorCallsAHelper_WarnsUnlikeTheHelperAlone()
+    {
+        Assert.Equal("", await RunAsync("""
+            class Session { public Guid Id { get; } = Guid.NewGuid(); }
+            class Follower : Shop
+            {
+                int timeoutMs;
+                public Follower(bool resets) { if (resets) ResetTimeout(); }
+                public void ResetTimeout() => timeoutMs = Random.Shared.Next(150, 300);
+            }
+            class Basket : Shop { Session session = new(); }
+            new Follower(resets: DateTime.Now.Year < 0).ResetTimeout();
+            """));
+
+        Assert.Equal(
+            "Warning: Cell 2, line 6: Random.Shared ignores the simulation's seed, so the run cannot be replayed. In a "
+            + "simulation, use client.Random, node.Random or sim.Random(\"name\"), and move this from the constructor "
+            + "to Start.\n",
+            await RunAsync("new Follower(resets: true);"));
+        Assert.StartsWith("Warning: Cell 2, line 1: Guid.NewGuid", await RunAsync("Basket basket = new();"));
+    }
+
+    [Fact]
+    public async Task Compile_TreeThatAssignsAProbedProperty_StillWorks() =>
+        Assert.Equal("tea", await RunAsync("""
+            using Tree = System.Linq.Expressions.Expression;
+            var cookie = new System.Net.Cookie();
+            var name = Tree.Property(Tree.Constant(cookie), "Name");
+            Tree.Lambda<Action>(Tree.Assign(name, Tree.Constant("tea"))).Compile()();
+            Console.Write(cookie.Name);
+            """));
 
     [Fact]
     public async Task Run_ProbedCode_KeepsInferredNamesAndArgumentText()

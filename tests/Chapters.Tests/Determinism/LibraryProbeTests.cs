@@ -18,8 +18,14 @@ public sealed class LibraryProbeTests : IDisposable
         await _session.AssertWarnsOfAsync(CompiledLibrary.Hazards);
         Assert.Equal(
             "Warning: Cell 2, line 2: Guid.NewGuid in new Register ignores the simulation's seed, so the run cannot be "
-            + "replayed. In a simulation, use a counter, or an ID drawn from client.Random or node.Random.\n",
+            + "replayed. In a simulation, use a counter, or an ID drawn from client.Random or node.Random, and move this "
+            + "from the constructor to Start.\n",
             await _session.TextOfAsync("var sim = new Simulation(1);\nsim.AddNode(\"shop\", new Register());"));
+        EverydayCode.AssertWarnsOf(
+            [("Guid.NewGuid in Ids.Fresh", ""), ("DateTime.UtcNow in Ids.Audit", ""),
+                ("Environment.TickCount64 in Ids.Ticks", ""), ("more code in Billing", "")],
+            await _session.TextOfAsync(EverydayCode.Simulate(
+                "Ids.Next(); Ids.Next(); Ids.Audit(); readTicks(); Ids.Ambient(); Backoff.Pick();")));
         Assert.Matches(@"at Billing\.Dates\.Parse\(String text\) in Billing\.cs:line \d+", await _session.TextOfAsync(
             "try { Dates.Parse(\"never\"); } catch (FormatException error) { Console.Write(error.StackTrace); }"));
     }
@@ -53,6 +59,17 @@ public sealed class LibraryProbeTests : IDisposable
                 "In a simulation, use an Rx HistoricalScheduler that a sim.CreateTimer callback advances.\n",
                 await _session.TextOfAsync(EverydayCode.Simulate($"{source}.Subscribe(_ => {{ }});")));
         }
+    }
+
+    [Fact]
+    public async Task GetType_InTheRuntime_FindsTheSessionsCopyOfALibraryThatTheHostHasToo()
+    {
+        await StartAsync($"#r \"{typeof(NuGet.Versioning.SemanticVersion).Assembly.Location}\"\nusing NuGet.Versioning;");
+
+        Assert.Equal("1.2.3", await _session.TextOfAsync("""
+            var converter = System.ComponentModel.TypeDescriptor.GetConverter(typeof(SemanticVersion));
+            Console.Write((SemanticVersion)converter.ConvertFromString("1.2.3"));
+            """));
     }
 
     [Fact]

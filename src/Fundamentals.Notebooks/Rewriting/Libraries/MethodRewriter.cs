@@ -15,6 +15,8 @@ internal sealed class MethodRewriter(MethodDefinition method, CallPlanner planne
     /// <summary>Inserts the probes, and returns whether there were any.</summary>
     public bool AddProbes()
     {
+        foreach (var consumer in SeedExpressions.ConsumersIn(method.Body))
+            WatchSeed(consumer);
         foreach (var instruction in method.Body.Instructions)
             Visit(instruction);
         if (_before.Count + _after.Count == 0)
@@ -52,10 +54,12 @@ internal sealed class MethodRewriter(MethodDefinition method, CallPlanner planne
             case MethodReference callee when planner.For(callee, instruction.OpCode) is { } plan:
                 if (instruction.OpCode.Code is Code.Ldftn or Code.Ldvirtftn)
                     ProbeDelegate(instruction);
+                else if (instruction.OpCode == OpCodes.Ldtoken && !callee.HasThis && plan.Labels.Result is { } label)
+                    Add(_before, instruction, code => code.Report(label)); // Builds an expression tree.
                 else if (instruction.OpCode.FlowControl == FlowControl.Call && !ServesEquality(callee))
                     ProbeCall(instruction, callee, plan);
                 break;
-            case CallSite { CallingConvention: not MethodCallingConvention.Default }:
+            case CallSite:
                 Add(_before, StartOf(instruction), code => code.Report("extern.a function pointer"));
                 break;
             case string name when planner.HasDynamicCalls && planner.IsInstanceMember(name) && BindsMembers():
@@ -68,8 +72,6 @@ internal sealed class MethodRewriter(MethodDefinition method, CallPlanner planne
     {
         if (address.Next is { OpCode.Code: Code.Newobj, Operand: MethodReference constructor } creation)
             Add(_after, creation, code => code.PassThrough("Delegate.CreateDelegate", constructor.DeclaringType));
-        else
-            Add(_after, address, code => code.Report("extern.a function pointer"));
     }
 
     private void ProbeCall(Instruction call, MethodReference callee, CallPlan plan)
@@ -83,9 +85,8 @@ internal sealed class MethodRewriter(MethodDefinition method, CallPlanner planne
 
         // The call of a base constructor or a struct's constructor leaves nothing on the stack to report.
         var keepsReceiver = labels.Result is not null && callee.Name == ".ctor" && call.OpCode == OpCodes.Call;
-        var mark = callee.Name == ".ctor" && labels.Argument is not null ? MarkStatementOf(call) : null;
         if (labels.Receiver is not null || labels.Argument is not null || keepsReceiver)
-            Add(_before, StartOf(call), code => ProbeInputs(code, call, plan, mark, keepsReceiver));
+            Add(_before, StartOf(call), code => ProbeInputs(code, call, plan, keepsReceiver));
         if (labels.Result is null)
             return;
         if (call.Previous?.OpCode == OpCodes.Tail)
@@ -93,8 +94,7 @@ internal sealed class MethodRewriter(MethodDefinition method, CallPlanner planne
         Add(_after, call, code => ProbeResult(code, labels.Result, callee, keepsReceiver));
     }
 
-    private static void ProbeInputs(
-        ProbeCode code, Instruction call, CallPlan plan, VariableDefinition? mark, bool keepsReceiver)
+    private static void ProbeInputs(ProbeCode code, Instruction call, CallPlan plan, bool keepsReceiver)
     {
         var callee = (MethodReference)call.Operand;
         var arguments = code.SaveArguments(callee);
@@ -105,7 +105,7 @@ internal sealed class MethodRewriter(MethodDefinition method, CallPlanner planne
         foreach (var argument in plan.Arguments.Select(position => arguments[position]))
         {
             if (IlTypes.IsText(argument.VariableType) || IlTypes.AsTypeArgument(argument.VariableType) is not null)
-                code.ReportArgument(plan.Labels.Argument!, argument, mark);
+                code.ReportArgument(plan.Labels.Argument!, argument);
         }
 
         foreach (var argument in arguments)
@@ -148,23 +148,12 @@ internal sealed class MethodRewriter(MethodDefinition method, CallPlanner planne
             code.Add(OpCodes.Pop);
     }
 
-    // As in `new Random(Environment.TickCount)`. Locals that are assigned just before count as part of the statement.
-    private VariableDefinition MarkStatementOf(Instruction call)
+    private void WatchSeed(Instruction consumer)
     {
-        var start = call;
-        while (start.Previous is { } previous && !EndsStatement(previous))
-            start = previous;
-        var code = new ProbeCode(method, references);
-        var mark = code.Mark();
-        _before[start] = [.. code.Instructions, .. _before.GetValueOrDefault(start, [])];
-        return mark;
+        VariableDefinition? mark = null;
+        Add(_before, StartOf(SeedExpressions.StartOf(consumer, method.Body)), code => mark = code.Mark());
+        Add(_before, StartOf(consumer), code => code.EndMark(mark!));
     }
-
-    private static bool EndsStatement(Instruction instruction) =>
-        instruction.OpCode.Code is Code.Stfld or Code.Stsfld or Code.Pop
-        || instruction.OpCode.FlowControl is FlowControl.Return or FlowControl.Throw
-        || instruction is { OpCode.Code: Code.Call or Code.Callvirt, Operand: MethodReference callee }
-            && callee.ReturnType.MetadataType == MetadataType.Void;
 
     // A prefix such as `constrained.` must stay next to its instruction.
     private static Instruction StartOf(Instruction instruction) =>
@@ -173,8 +162,11 @@ internal sealed class MethodRewriter(MethodDefinition method, CallPlanner planne
     // A hash code that implements GetHashCode is judged where that is called, unless a hash table calls it.
     private bool ServesEquality(MethodReference callee) =>
         (callee.Name == HashMethod || callee.DeclaringType.Name == nameof(HashCode))
-        && method.DeclaringType.Methods.Any(other => other.Name.EndsWith(HashMethod, StringComparison.Ordinal)
-            && (other == method || Calls(other, callee => callee.Name == method.Name)));
+        && (ImplementsHash(method) || (method.IsPrivate && method.DeclaringType.Methods.Any(other =>
+            ImplementsHash(other) && Calls(other, helper => helper.Name == method.Name))));
+
+    private static bool ImplementsHash(MethodDefinition candidate) =>
+        candidate.IsVirtual && candidate.Name.EndsWith(HashMethod, StringComparison.Ordinal);
 
     private bool BindsMembers() =>
         Calls(method, callee => callee is { DeclaringType.Name: "Binder", Name: "InvokeMember" or "GetMember" });

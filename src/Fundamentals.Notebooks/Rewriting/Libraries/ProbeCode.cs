@@ -30,10 +30,8 @@ internal sealed class ProbeCode(MethodDefinition method, ProbeReferences referen
     }
 
     /// <summary>Reports an argument that was saved in a local.</summary>
-    public void ReportArgument(string label, VariableDefinition argument, VariableDefinition? mark)
+    public void ReportArgument(string label, VariableDefinition argument)
     {
-        Instructions.Add(
-            mark is null ? Instruction.Create(OpCodes.Call, references.Mark()) : Instruction.Create(OpCodes.Ldloc, mark));
         Add(OpCodes.Ldloc, argument);
         Call(references.Argument(argument.VariableType), label);
         Add(OpCodes.Pop);
@@ -46,6 +44,13 @@ internal sealed class ProbeCode(MethodDefinition method, ProbeReferences referen
         Instructions.Add(Instruction.Create(OpCodes.Call, references.Mark()));
         Add(OpCodes.Stloc, mark);
         return mark;
+    }
+
+    /// <summary>Passes the integer on top of the stack through <c>Derived</c>, which ends a mark.</summary>
+    public void EndMark(VariableDefinition mark)
+    {
+        Add(OpCodes.Ldloc, mark);
+        Instructions.Add(Instruction.Create(OpCodes.Call, references.Derived()));
     }
 
     /// <summary>Moves a call's arguments from the stack to locals, which the caller must load again.</summary>
@@ -77,6 +82,7 @@ internal sealed class ProbeCode(MethodDefinition method, ProbeReferences referen
             Instruction.Create(OpCodes.Ldstr, label),
             Instruction.Create(OpCodes.Ldstr, _caller),
             Instruction.Create(constructs ? OpCodes.Ldarg_0 : OpCodes.Ldnull),
+            Instruction.Create(references.IsTracked(label) ? OpCodes.Ldc_I4_1 : OpCodes.Ldc_I4_0),
             Instruction.Create(OpCodes.Call, probe),
         ]);
     }
