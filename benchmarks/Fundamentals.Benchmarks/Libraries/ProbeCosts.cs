@@ -18,9 +18,9 @@ internal static class ProbeCosts
         using System;
         public static class Hot
         {
-            public static long Clock(int n) { long sum = 0; while (n-- > 0) sum += DateTime.UtcNow.Ticks; return sum; }
-            public static long Hash(int n) { long sum = 0; while (n-- > 0) sum += "order-42".GetHashCode(); return sum; }
-            public static long Draw(int n) { long sum = 0; Random r = new(1); while (n-- > 0) sum += r.Next(); return sum; }
+            public static long Clock(int n) { long s = 0; while (n-- > 0) s += DateTime.UtcNow.Ticks; return s; }
+            public static long Hash(int n) { long s = 0; while (n-- > 0) s += "order-42".GetHashCode(); return s; }
+            public static long Draw(int n) { long s = 0; Random r = new(1); while (n-- > 0) s += r.Next(); return s; }
         }
         """;
 
@@ -71,10 +71,10 @@ internal static class ProbeCosts
     {
         var self = typeof(ProbeCosts).Assembly.Location;
         string[] arguments = ["exec", "--runtimeconfig", ChallengeCosts.KernelSettings, self, ChildCommand, .. cells];
+        var start = new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true, UseShellExecute = false };
         var times = new List<double>();
         while (times.Count < Rounds)
         {
-            var start = new ProcessStartInfo("dotnet", arguments) { RedirectStandardOutput = true, UseShellExecute = false };
             using var process = Process.Start(start)!;
             times.Add(double.Parse(await process.StandardOutput.ReadToEndAsync(), CultureInfo.InvariantCulture));
         }

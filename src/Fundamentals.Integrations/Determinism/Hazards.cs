@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Linq.Expressions;
 using System.Reflection;
 using Fundamentals.Simulator;
 using Polly;
@@ -17,8 +18,12 @@ internal static class Hazards
     /// <summary>Finds what is wrong with a use; null if it is seeded or runs on virtual time.</summary>
     public static Hazard? Of(string member, object value) => TypeOf(member) switch
     {
-        _ when MovesToThread(member) => ThreadHazards.Of(member),
-        "read" => Simulation.Current?.WarningLog.Nondeterminism is null ? OfObject(value) : null, // Likely its cause.
+        _ when ThreadHazards.Concern(member) => ThreadHazards.Of(member),
+
+        // A token from a Polly pipeline or HttpClient that has just warned would only repeat that, with worse advice.
+        "read" when value is CancellationToken && Simulation.Current?.WarningLog.Nondeterminism is not null => null,
+        "read" when value is IQueryable or Expression => QueryHazards.Of(value),
+        "read" => OfObject(value),
         "Random" or "base" when value is Random => Seeds.HazardOf(value, member),
         "base" => ClockHazards.Inherited(member[(member.LastIndexOf('.') + 1)..]),
         "TimeProvider" when value is TimeProvider provider => ClockHazards.OfProvider(provider, member),
@@ -43,7 +48,7 @@ internal static class Hazards
         "PropertyInfo" => ((PropertyInfo)value).GetMethod is { } getter ? MemberHazards.Of(getter) : null,
         "Type" or "MethodInvoker" => Hazard.Unchecked(member, "MethodInfo.Invoke or a direct call"),
         "IDbCommand" or "DbCommand" or "SqliteCommand" or "NpgsqlCommand" => SqlHazards.OfCommand(value),
-        "order" => OrderHazards.Of(value, isOrderUsed: member is "order.Used"),
+        "order" => OrderHazards.Of(value),
         "extern" => MemberHazards.Native(member["extern.".Length..]),
         "unprobed" => Hazard.Unchecked("this statement", "simpler statements, with one call each"),
         "unbound" => DynamicHazards.Unchecked(member["unbound.".Length..]),
@@ -55,7 +60,7 @@ internal static class Hazards
     /// <summary>Finds the hazard of a member that is unsafe whatever its receiver and arguments are.</summary>
     public static Hazard? Always(string member) => TypeOf(member) switch
     {
-        _ when MovesToThread(member) => ThreadHazards.Of(member),
+        _ when ThreadHazards.Concern(member) => ThreadHazards.Of(member),
         var type when ProbedMembers.IsOpaque(type) =>
             Hazard.Unchecked(type.ToString(), "a simulated node, or a result computed before the run"),
         "DateTime" or "DateTimeOffset" or "Activity" or "ZipArchive" or "MetricPoint" =>
@@ -146,12 +151,6 @@ internal static class Hazards
         "CancellationTokenSource.CancelAfter" or "dynamic.CancelAfter" => !RealTimers.HasVirtualTimer(source),
         _ => false,
     };
-
-    private static bool MovesToThread(string member) =>
-        TypeOf(member) is "TaskFactory" or "Parallel" or "ParallelEnumerable" or "BackgroundWorker" or "Progress"
-        || member is "Task.Run" or "Task.Start" or "Task.Yield" or "Task.WhenEach" or "Task.ContinueWith"
-            or "Thread.Start" or "ThreadPool.QueueUserWorkItem" or "ThreadPool.UnsafeQueueUserWorkItem"
-            or "CancellationTokenSource.CancelAsync";
 
     public static ReadOnlySpan<char> TypeOf(string member) =>
         member.IndexOf('.') is >= 0 and var dot ? member.AsSpan(0, dot) : member.AsSpan("new ".Length);

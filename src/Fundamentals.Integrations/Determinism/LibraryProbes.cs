@@ -55,5 +55,5 @@ public static class LibraryProbes
     // Libraries have hot paths, so outside a simulation a probe should cost little more than this.
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private static bool MayBeObserved(object? constructing) =>
-        Simulation.Current is not null || Seeds.IsWatching || constructing is IStateMachine;
+        ProbeSite.IsThreadObserved || constructing is IStateMachine;
 }

@@ -8,17 +8,14 @@ internal static class OrderHazards
 {
     private const string Replacement = "Order() or OrderBy(item => item.Key) first, or a sorted collection";
 
-    /// <param name="collection">The collection that is enumerated.</param>
-    /// <param name="isOrderUsed">Whether the cell visibly depends on the order, rather than passing it on.</param>
-    public static Hazard? Of(object collection, bool isOrderUsed)
+    public static Hazard? Of(object collection)
     {
         var name = collection.GetType().Name.Split('`')[0];
         if (collection.GetType().Namespace == "System.Collections.Frozen")
             name = collection is IDictionary ? "FrozenDictionary" : "FrozenSet";
-        if (!Varies(name, collection))
-            return null;
-        var hazard = Hazard.Unseeded($"the order of this {name}", Replacement);
-        return isOrderUsed ? hazard : hazard with { Problem = "may differ between runs, and other code may rely on it" };
+        return Varies(name, collection)
+            ? new($"the order of this {name}", "may differ between runs, so the results may too", Replacement)
+            : null;
     }
 
     private static bool Varies(string name, object collection) => name switch

@@ -9,10 +9,16 @@ internal readonly struct ProbeSite(string place, Type? constructing, bool isLibr
     // What the notebook host calls a compiled cell.
     private const string CellPrefix = "Cells-";
 
+    private const string Escaped =
+        "This code has also left the simulation's thread, for example by awaiting a Channel or a SemaphoreSlim";
+
     /// <summary>
     /// Gets a value indicating whether to look for hazards. Outside a simulation they can taint a seed.
     /// </summary>
-    public bool IsObserved => Simulation.Current is not null || Seeds.IsWatching || NodeConstruction.IsNode(constructing);
+    public bool IsObserved => IsThreadObserved || NodeConstruction.IsNode(constructing);
+
+    /// <summary>Gets a value indicating the same for a probe that isn't in a constructor.</summary>
+    public static bool IsThreadObserved => Simulation.Current is not null || Seeds.IsWatching || LoopThread.HasEscaped;
 
     public bool IsLibrary => isLibrary;
 
@@ -58,6 +64,10 @@ internal readonly struct ProbeSite(string place, Type? constructing, bool isLibr
         {
             // A state machine is constructed before the run, but its initial state is part of the simulation.
             Publish(hazard with { Replacement = $"{hazard.Replacement}, and move this from the constructor to Start" });
+        }
+        else if (LoopThread.HasEscaped)
+        {
+            Publish(hazard with { Replacement = $"{hazard.Replacement}. {Escaped}" });
         }
         else
         {

@@ -1,6 +1,6 @@
 namespace Fundamentals.Integrations;
 
-/// <summary>The members of .NET and the course's libraries that can involve the wall clock or unseeded randomness.</summary>
+/// <summary>The members of .NET and our dependencies that can use the wall clock or unseeded randomness.</summary>
 internal static class ProbedMembers
 {
     public const string All =
@@ -226,6 +226,10 @@ internal static class ProbedMembers
         read System.Diagnostics.Stopwatch
         receiver System.Diagnostics.Stopwatch ToString
         receiver System.Threading.CancellationToken UnsafeRegister WaitHandle
+        when AsQueryable IQueryable
+        read System.Linq.IQueryable
+        read System.Linq.IOrderedQueryable
+        read System.Linq.Expressions.Expression
         when TaskStatus
         receiver System.Threading.Tasks.Task Status
         when ISystemClock SystemClock

@@ -15,7 +15,7 @@ internal static class Seeds
     public static readonly Hazard NoSeed = Hazard.Unseeded("new Random()", Hazards.SeededStreams);
 
     private static readonly Hazard VaryingSeed =
-        Hazard.Unseeded("a Random seeded from the wall clock or another random source", Hazards.SeededStreams);
+        Hazard.Unseeded("a Random whose seed differs on every run", Hazards.SeededStreams);
 
     private static readonly ConcurrentDictionary<uint, bool> Tainted = new();
     private static readonly ConditionalWeakTable<object, StrongBox<uint>> TaintedInstances = [];
@@ -35,7 +35,7 @@ internal static class Seeds
 
     public static bool IsWatching => OpenMarks > 0;
 
-    /// <summary>Gets or sets a value indicating whether the last seed that a library computed depends on a hazard.</summary>
+    /// <summary>Gets or sets a value indicating whether a library's latest seed depends on a hazard.</summary>
     [field: ThreadStatic]
     public static bool LastDerived { get; set; }
 
@@ -81,6 +81,7 @@ internal static class Seeds
         OfferedSeed = null;
     }
 
+    /// <summary>Finds what is wrong with drawing from a generator; null if it is seeded.</summary>
     /// <param name="value">The generator.</param>
     /// <param name="member">The label of the member that is called, if it is known.</param>
     public static Hazard? HazardOf(object? value, string member = "Random.Sample")

@@ -8,11 +8,17 @@ internal static class ThreadHazards
     [ThreadStatic]
     private static bool IsInline;
 
+    public static bool Concern(string member) =>
+        Hazards.TypeOf(member) is "TaskFactory" or "Parallel" or "ParallelEnumerable" or "BackgroundWorker" or "Progress"
+        || member is "Task.Run" or "Task.Start" or "Task.Yield" or "Task.WhenEach" or "Task.ContinueWith"
+            or "Thread.Start" or "ThreadPool.QueueUserWorkItem" or "ThreadPool.UnsafeQueueUserWorkItem"
+            or "CancellationTokenSource.CancelAsync";
+
     public static Hazard? Of(string member)
     {
         var isInline = IsInline;
         IsInline = false;
-        return isInline ? null : Hazard.WallClock($"the work that {member} moves to another thread", ReplacementOf(member));
+        return isInline ? null : new(member, "moves work to another thread, outside virtual time", ReplacementOf(member));
     }
 
     /// <summary>Notes the options of the continuation that is about to be added.</summary>

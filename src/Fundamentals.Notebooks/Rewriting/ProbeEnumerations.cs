@@ -15,7 +15,6 @@ internal sealed class ProbeEnumerations(
     private enum Order
     {
         Ignored,
-        PassedOn,
         Used,
     }
 
@@ -26,6 +25,9 @@ internal sealed class ProbeEnumerations(
         or "ToImmutableSortedSet" or "ToImmutableSortedDictionary" or "SetEquals" or "Overlaps" or "IsSubsetOf"
         or "IsSupersetOf" or "IsProperSubsetOf" or "IsProperSupersetOf" or "ExceptWith" or "IntersectWith";
 
+    public static bool IsCollection(ITypeSymbol? type) =>
+        type?.ContainingNamespace?.ToDisplayString().StartsWith("System.Collections", StringComparison.Ordinal) == true;
+
     /// <summary>
     /// Probes an expression, whose operation is given. The probe checks the type behind an interface.
     /// </summary>
@@ -35,32 +37,39 @@ internal sealed class ProbeEnumerations(
         var mayBeListed = value.Type is { TypeKind: TypeKind.Interface, ContainingNamespace.Name: var space }
             && space is "Collections" or "Generic" or "Immutable"
             && (value as IInvocationOperation)?.TargetMethod.ContainingNamespace?.Name != "Linq";
-        if (!(isListed || mayBeListed) || ProbePlacement.IsTargetTyped(value.Syntax))
+        if (!(isListed || mayBeListed) || !CanBeWrapped(value))
             return;
         _followed.Clear();
         if (Follow(ProbedUse.ThroughConditionalAccess(value), isCopy: false) is not Order.Ignored and var order)
             calls.Around(value.Syntax, Probe.At(value.Syntax, probes.Target, "Used", $"\"order.{order}\""));
     }
 
+    // The arms of ?: and switch are visited by themselves, because the whole may have no type of its own.
+    private static bool CanBeWrapped(IOperation value) => !ProbePlacement.IsTargetTyped(value.Syntax)
+        && value is not (IConditionalOperation or ISwitchExpressionOperation)
+        && value.Syntax is not BaseExpressionSyntax
+        && value.Parent is not IArgumentOperation { Parameter.RefKind: not RefKind.None };
+
     // The collection itself can go anywhere, because its next use has a probe too. A copy or projection has none.
     private Order Follow(IOperation value, bool isCopy) => value.Parent switch
     {
-        IConversionOperation or ITranslatedQueryOperation or IConditionalAccessOperation =>
+        IConversionOperation or ITranslatedQueryOperation or IConditionalAccessOperation or ICoalesceOperation
+            or IConditionalOperation { Type: not null } or ISwitchExpressionArmOperation or ISwitchExpressionOperation =>
             Follow(value.Parent, isCopy),
         IPropertyReferenceOperation { Property.Name: "Keys" or "Values" } part => Follow(part, isCopy: true),
         IPropertyReferenceOperation { Property.IsIndexer: true } or IArrayElementReferenceOperation when isCopy =>
             IsKeyed(value.Type) ? Order.Ignored : Order.Used,
         IPropertyReferenceOperation => Order.Ignored,
-        IForEachLoopOperation loop => IsCommutative(loop.Body) && !HasSideEffects(loop.Body) ? Order.Ignored : Order.Used,
+        IForEachLoopOperation loop => LoopBodies.IgnoresOrder(loop, ForgetsOrder) ? Order.Ignored : Order.Used,
         IInvocationOperation call => FollowCall(call, isCopy, argument: null),
         IArgumentOperation { Parent: IInvocationOperation call } argument => FollowCall(call, isCopy, argument),
         IArgumentOperation { Parent: IObjectCreationOperation copy } when IsCollection(copy.Type) =>
             KeepsOrder(copy.Type) ? Follow(copy, isCopy: true) : Order.Ignored,
-        IArgumentOperation argument when IsEnumeratedUnseen(argument) => Order.PassedOn,
+        IArgumentOperation argument when IsEnumeratedUnseen(argument) => Order.Used,
         ISpreadOperation { Parent: { } copy } => KeepsOrder(copy.Type) ? Follow(copy, isCopy: true) : Order.Ignored,
         IVariableInitializerOperation { Parent: IVariableDeclaratorOperation { Symbol: var local } } when isCopy =>
             FollowVariable(local, value),
-        _ => isCopy ? Order.PassedOn : Order.Ignored,
+        _ => isCopy ? Order.Used : Order.Ignored,
     };
 
     private Order FollowCall(IInvocationOperation call, bool isCopy, IArgumentOperation? argument)
@@ -69,22 +78,28 @@ internal sealed class ProbeEnumerations(
         if (owner.SpecialType == SpecialType.System_String)
             return Order.Used;
         if (!IsCollection(owner) && owner.ContainingNamespace?.Name != "Linq")
-            return isCopy || IsEnumeratedUnseen(argument) ? Order.PassedOn : Order.Ignored;
+            return isCopy || IsEnumeratedUnseen(argument) ? Order.Used : Order.Ignored;
         return call.TargetMethod.Name switch
         {
             "First" or "FirstOrDefault" or "Last" or "LastOrDefault" or "ElementAt" or "ElementAtOrDefault" or "Take"
                 or "TakeWhile" or "TakeLast" or "Skip" or "SkipWhile" or "SkipLast" or "Aggregate" or "Zip" or "Chunk"
                 or "Index" or "IndexOf" or "SequenceEqual" or "GetEnumerator" or "ForEach" or "Dequeue" or "Pop" =>
                 Order.Used,
-            "AddRange" or "CopyTo" or "UnionWith" => IsSortedLater(call.Instance) ? Order.Ignored : Order.PassedOn,
+            "AddRange" or "CopyTo" or "UnionWith" => IsSortedLater(call.Instance) ? Order.Ignored : Order.Used,
+            _ when owner.Name == nameof(Enumerable) && call.Arguments.Any(HasSideEffects) => Order.Used,
             var name when IgnoresOrder(name) || HasNoTies(call) => Order.Ignored,
 
-            // A lookup or update, such as TryGetValue, takes no sequence.
-            _ when !IsSequence(argument?.Parameter?.OriginalDefinition.Type) && !IsSequence(call.Type) => Order.Ignored,
-            _ when !IsSequence(call.Type) => Order.PassedOn,
+            // A lookup or update, such as GetOrAdd or an immutable set's Add, makes no copy in this order.
+            _ when argument?.Parameter?.OriginalDefinition.Type is not { Name: nameof(System.Collections.IEnumerable) }
+                && (!IsSequence(call.TargetMethod.OriginalDefinition.ReturnType) || IsImmutable(call.Type)) =>
+                Order.Ignored,
+            _ when !IsSequence(call.TargetMethod.OriginalDefinition.ReturnType) => Order.Used,
             _ => KeepsOrder(call.Type) ? Follow(call, isCopy: true) : Order.Ignored,
         };
     }
+
+    private static bool HasSideEffects(IArgumentOperation argument) =>
+        argument.Value is IDelegateCreationOperation && LoopBodies.HasSideEffects(argument);
 
     // Sorting is stable, so elements with equal sort keys keep their order. A dictionary's keys are distinct.
     private static bool HasNoTies(IInvocationOperation call) =>
@@ -103,11 +118,13 @@ internal sealed class ProbeEnumerations(
         && callee.ContainingAssembly?.Name is { } assembly
         && assembly != model.Compilation.AssemblyName && !enumeratingCells.Contains(assembly)
         && (callee.Name.Contains("Serialize", StringComparison.Ordinal)
-            || (parameter.OriginalDefinition.Type is var type && type.TypeKind == TypeKind.Interface && IsSequence(type)));
+            || (parameter.OriginalDefinition.Type is { TypeKind: TypeKind.Interface } type && IsSequence(type)));
 
     // The next use of another hash-ordered collection has its own probe.
     private bool KeepsOrder(ITypeSymbol? copy) =>
         !probes.IsUnordered(copy) && copy?.Name.Contains("Sorted", StringComparison.Ordinal) != true;
+
+    private static bool IsImmutable(ITypeSymbol? type) => type?.Name is "IImmutableSet" or "IImmutableDictionary";
 
     private static bool IsKeyed(ITypeSymbol? type) =>
         type?.Name is { } name && (name.EndsWith("Dictionary", StringComparison.Ordinal) || name == "ILookup");
@@ -123,34 +140,6 @@ internal sealed class ProbeEnumerations(
             : uses.Select(use => Follow(use, isCopy: true)).DefaultIfEmpty().Max();
     }
 
-    // A loop that only adds up, counts, sets or removes entries ends the same way in any order.
-    private bool IsCommutative(IOperation? statement) => statement switch
-    {
-        null or IVariableDeclarationGroupOperation or IIncrementOrDecrementOperation => true,
-        IReturnOperation { Kind: OperationKind.Return } found => found.ReturnedValue?.ConstantValue.HasValue == true,
-        IBranchOperation branch => branch.BranchKind == BranchKind.Continue,
-        IBlockOperation block => block.Operations.All(IsCommutative),
-        IExpressionStatementOperation expression => IsCommutative(expression.Operation),
-        IConditionalOperation choice => IsCommutative(choice.WhenTrue) && IsCommutative(choice.WhenFalse),
-        IForEachLoopOperation inner => IsCommutative(inner.Body),
-        ICompoundAssignmentOperation sum => sum.Type?.IsValueType == true,
-        ISimpleAssignmentOperation { Value: IInvocationOperation { TargetMethod.Name: "Max" or "Min" } } => true,
-        ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Property.IsIndexer: true } entry } =>
-            ForgetsOrder(entry.Instance),
-        IInvocationOperation { TargetMethod: var method } call when IsCollection(method.ContainingType) =>
-            method.Name is "Remove" or "TryRemove" or "TryUpdate" || ForgetsOrder(call.Instance),
-        _ => false,
-    };
-
-    // A random draw, a message or a running number ties each element to its position.
-    private static bool HasSideEffects(IOperation body) => body.Descendants().Any(operation => operation switch
-    {
-        IIncrementOrDecrementOperation => operation.Parent is not IExpressionStatementOperation,
-        IInvocationOperation { TargetMethod.ContainingType: var owner } => !IsCollection(owner)
-            && owner is { IsValueType: false, Name: not ("Math" or "String" or "Enumerable") },
-        _ => operation is IAwaitOperation,
-    });
-
     // A plain dictionary or set enumerates in the order of insertion, so it is a copy like any other.
     private bool ForgetsOrder(IOperation? collection) => collection is not null
         && (!KeepsOrder(collection.Type) || IsSortedLater(collection)
@@ -162,16 +151,14 @@ internal sealed class ProbeEnumerations(
         list is not null && model.GetSymbolInfo(list.Syntax).Symbol is { } variable
         && UsesOf(variable, list).Any(IsSort);
 
-    private static bool IsSort(IOperation use) =>
-        use.Syntax.Parent?.FirstAncestorOrSelf<InvocationExpressionSyntax>()?.Expression.GetLastToken().ValueText
-            is "Sort" or "Order" or "OrderBy" or "OrderDescending" or "OrderByDescending";
+    private bool IsSort(IOperation use) =>
+        use.Syntax.Parent?.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } syntax
+        && model.GetOperation(syntax) is IInvocationOperation call
+        && (call.TargetMethod.Name is "Sort" or "Order" or "OrderDescending" || HasNoTies(call));
 
     private IEnumerable<IOperation> UsesOf(ISymbol variable, IOperation scope) => scope.Syntax.SyntaxTree.GetRoot()
         .DescendantNodes().OfType<IdentifierNameSyntax>()
         .Where(name => name.Identifier.ValueText == variable.Name
             && SymbolEqualityComparer.Default.Equals(model.GetSymbolInfo(name).Symbol, variable))
         .Select(name => model.GetOperation(name)).OfType<IOperation>();
-
-    private static bool IsCollection(ITypeSymbol? type) =>
-        type?.ContainingNamespace?.ToDisplayString().StartsWith("System.Collections", StringComparison.Ordinal) == true;
 }

@@ -13,7 +13,7 @@ internal sealed record ProbeHistory
     /// <summary>Gets the names of the <c>using</c> aliases, which may stand for a listed type.</summary>
     public ImmutableHashSet<string> Aliases { get; private init; } = [];
 
-    /// <summary>Gets the names of the classes that have a base class or interface.</summary>
+    /// <summary>Gets the names of the types that have a base type, and of constrained type parameters.</summary>
     public ImmutableHashSet<string> DerivedTypes { get; private init; } = [];
 
     /// <summary>Gets a value indicating whether a cell has named a type whose constructor is listed.</summary>
@@ -28,6 +28,8 @@ internal sealed record ProbeHistory
             UsingDirectiveSyntax { Alias.Name.Identifier.ValueText: var alias } =>
                 history with { Aliases = history.Aliases.Add(alias) },
             TypeDeclarationSyntax { BaseList: not null, Identifier.ValueText: var type } =>
+                history with { DerivedTypes = history.DerivedTypes.Add(type) },
+            TypeParameterConstraintClauseSyntax { Name.Identifier.ValueText: var type } =>
                 history with { DerivedTypes = history.DerivedTypes.Add(type) },
             SimpleNameSyntax { Parent: not MemberAccessExpressionSyntax } name
                 when probes.IsConstructor(name.Identifier.ValueText) => history with { NamesConstructor = true },

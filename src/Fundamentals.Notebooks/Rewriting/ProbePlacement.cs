@@ -7,6 +7,8 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// <summary>Fits a plan's probes to the form of a use, so that each receives the value it expects.</summary>
 internal sealed class ProbePlacement(ProbeSet probes, ProbeCalls calls)
 {
+    private readonly List<(ProbedUse Use, Probe Probe)> _arguments = [];
+
     public void Place(ProbedUse use, ProbePlan plan)
     {
         if (use.Operation is IMethodReferenceOperation)
@@ -18,10 +20,13 @@ internal sealed class ProbePlacement(ProbeSet probes, ProbeCalls calls)
         if (plan.Receiver is { } receiver)
             PlaceOnReceiver(use, receiver);
         if (plan.Argument is { } argument)
-            PlaceOnArguments(use, argument);
+            _arguments.Add((use, argument));
         if (plan.Result is { } result)
             PlaceOnResult(use, result);
     }
+
+    /// <summary>Places the probes on arguments last, so that their marks enclose an argument's own probes.</summary>
+    public void Finish() => _arguments.ForEach(pending => PlaceOnArguments(pending.Use, pending.Probe));
 
     /// <summary>Runs a probe that needs no value after each call.</summary>
     public void PlaceAfter(ProbedUse use, Probe probe)

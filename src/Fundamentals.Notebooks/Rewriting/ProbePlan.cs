@@ -15,8 +15,8 @@ internal sealed record Probe(string Target, string Method, string Trailing, stri
     public string On(string value) => Prefix + value + Suffix;
 
     /// <summary>Creates a probe that is told what is used, where, and during which type's construction.</summary>
-    public static Probe At(SyntaxNode node, string target, string method, string member) =>
-        new(target, method, $",{member},{LocationOf(node)},{ConstructingType(node)}");
+    public static Probe At(SyntaxNode node, string target, string method, string member, bool runsLater = false) =>
+        new(target, method, $",{member},{LocationOf(node)},{(runsLater ? "null" : ConstructingType(node))}");
 
     public static string LocationOf(SyntaxNode node)
     {
@@ -30,7 +30,8 @@ internal sealed record Probe(string Target, string Method, string Trailing, stri
         var member = node.FirstAncestorOrSelf<MemberDeclarationSyntax>();
         var isConstruction = member is ConstructorDeclarationSyntax or FieldDeclarationSyntax
             or PropertyDeclarationSyntax { Initializer: not null };
-        return isConstruction && member!.Parent is TypeDeclarationSyntax type
+        var runsLater = node.Ancestors().Any(outer => outer is AnonymousFunctionExpressionSyntax);
+        return isConstruction && !runsLater && member!.Parent is TypeDeclarationSyntax type
             ? $"typeof({type.Identifier.Text}{type.TypeParameterList})"
             : "null";
     }
@@ -62,6 +63,8 @@ internal sealed record ProbePlan(Probe? Receiver, Probe? Argument, Probe? Result
             Call("Used", use.Syntax is ExpressionSyntax ? labels.Result : null));
 
         Probe? Call(string method, string? label) =>
-            label is null ? null : Probe.At(use.Syntax, probes.Target, method, $"\"{label}\"");
+            label is null
+                ? null
+                : Probe.At(use.Syntax, probes.Target, method, $"\"{label}\"", use.DelegateType is not null);
     }
 }

@@ -18,8 +18,8 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// named in the constant <c>Parameters</c>) or <c>outcome</c> (such an argument and then the result, for the overloads
 /// that have one). <c>bare</c> selects the overload without parameters, and passes the instance if there is one, or
 /// else the result. <c>base</c> prefixes the labels of a call through <c>base</c>. <c>any</c> is followed by a
-/// namespace and types, and selects all their members. <c>read</c> (no members) passes a variable of the type
-/// wherever it is matched, formatted or handed to compiled code.
+/// namespace and types, and selects all their members. <c>read</c> (no members) passes a value of the type
+/// wherever it is enumerated, formatted or handed to compiled code.
 /// </para>
 /// <para>
 /// The constant <c>OptionalMembers</c> has more such lines, in groups that start with "when Word…". A group applies

@@ -32,16 +32,10 @@ internal sealed class ProbeWriter
     public TextEdits Write(SyntaxNode root)
     {
         ProbeUses(root);
+        _placement.Finish();
         if (_probes.ProbesEnumerations)
             ProbeEnumerations(root);
-        foreach (var variable in root.DescendantNodes().OfType<VariableDeclaratorSyntax>())
-            ProbeVariable(variable);
-        if (!_calls.IsEmpty || _history.HasProbes || _probes.NeedsAllNames)
-        {
-            foreach (var creation in root.DescendantNodes().OfType<BaseObjectCreationExpressionSyntax>())
-                WatchConstruction(creation);
-        }
-
+        new ProbeMarks(_probes, _calls, _model, _history).Write(root);
         return _calls.IsEmpty ? new TextEdits() : _calls.ToEdits(root);
     }
 
@@ -89,8 +83,8 @@ internal sealed class ProbeWriter
     {
         var syntax = ProbedUse.SyntaxOf(name);
         var operation = _model.Value.GetOperation(syntax);
-        if (operation is IFieldReferenceOperation or ILocalReferenceOperation or IParameterReferenceOperation
-            or IPropertyReferenceOperation && _probes.IsWatched(operation.Type) && IsHandedOver(operation))
+        if (operation is IMemberReferenceOperation or ILocalReferenceOperation or IParameterReferenceOperation
+            or IInvocationOperation && _probes.IsWatched(operation.Type) && IsHandedOver(operation))
             _calls.Around(syntax, Used(syntax, "read.Value"));
         var member = (operation as IDynamicInvocationOperation)?.Operation ?? operation;
         if (member is not IDynamicMemberReferenceOperation { Instance: { Type: IDynamicTypeSymbol } receiver } dynamic)
@@ -99,14 +93,13 @@ internal sealed class ProbeWriter
             _placement.PlaceOnDynamic(receiver.Syntax, Used(syntax, $"dynamic.{dynamic.MemberName}"));
     }
 
-    // Patterns, formatting and compiled code use the value where no probe can go.
+    // Loops, formatting and compiled code use the value where no probe can go.
     private static bool IsHandedOver(IOperation value) => DataAround(value) is null && value.Parent switch
     {
         IConversionOperation conversion => IsHandedOver(conversion),
         IArgumentOperation { Parameter: { RefKind: RefKind.None, Locations: [{ IsInMetadata: true }, ..] } } => true,
-        IIsPatternOperation { Pattern: IRecursivePatternOperation } or ISwitchExpressionOperation or ISwitchOperation =>
-            true,
-        var parent => parent is IInterpolationOperation or IBinaryOperation { OperatorKind: BinaryOperatorKind.Add },
+        var parent => parent is IForEachLoopOperation or IInterpolationOperation
+            or IBinaryOperation { OperatorKind: BinaryOperatorKind.Add },
     };
 
     private void ProbeUse(SyntaxNode syntax)
@@ -120,8 +113,26 @@ internal sealed class ProbeWriter
         else if (use.Member is IMethodSymbol { IsExtern: true, Locations: [{ IsInSource: true }] }
             && _probes.ProbesNativeCalls)
             _placement.PlaceAfter(use, Used(syntax, $"extern.{use.Member.Name}"));
-        else if (ProbePlan.ForListed(use, _probes) is { } plan)
+        else if (ProbePlan.ForListed(use, _probes) is { } plan && !TryProbePattern(use, plan))
             _placement.Place(use, plan);
+    }
+
+    // A property pattern has no expression for its receiver, unless that is the value being matched.
+    private bool TryProbePattern(ProbedUse use, ProbePlan plan)
+    {
+        if (use.Syntax.FirstAncestorOrSelf<SubpatternSyntax>()?.ExpressionColon?.Contains(use.Syntax) != true)
+            return false;
+        var input = use.Syntax.Ancestors().Select(outer => outer switch
+        {
+            IsPatternExpressionSyntax test => test.Expression,
+            SwitchExpressionSyntax choice => choice.GoverningExpression,
+            _ => (outer as SwitchStatementSyntax)?.Expression,
+        }).First(expression => expression is not null)!;
+        if (plan.Receiver is { } probe && _model.Value.GetTypeInfo(input).Type?.Name == use.Member.ContainingType.Name)
+            _calls.Around(input, probe);
+        else
+            _calls.AtEnclosingCode(input, Used(use.Syntax, "unprobed.Pattern").On("0"));
+        return true;
     }
 
     private string? NeedsArguments(ISymbol member) =>
@@ -138,51 +149,19 @@ internal sealed class ProbeWriter
     // A query provider must get its expression tree unchanged, so the probe follows the operator that takes the tree.
     private void ProbeQuery(IOperation tree, ProbedUse use)
     {
-        if (_probes.LabelOf("static", use.Member) is { } label
+        var probe = use.Receiver is ILocalReferenceOperation or IFieldReferenceOperation { Syntax: SimpleNameSyntax }
+            ? ProbePlan.ForListed(use, _probes)?.Receiver?.On(use.Receiver.Syntax.ToString())
+            : _probes.LabelOf("static", use.Member) is { } label ? Used(use.Syntax, label).On("0") : null;
+        if (probe is not null
             && tree.Parent?.Parent?.Parent is IInvocationOperation { TargetMethod.ContainingType.Name: "Queryable" } call
             && call.Syntax.FirstAncestorOrSelf<ExpressionSyntax>() is { } query)
-            _calls.AfterValue(query, Used(use.Syntax, label).On("0"));
+            _calls.AfterValue(query, probe);
     }
 
     private void ProbeDiscard(AssignmentExpressionSyntax discard)
     {
         if (ProbeDiscards.AbandonsTask(_model.Value.GetOperation(discard)))
             _calls.Around(discard.Right, new Probe(_probes.Target, "Discarded", "," + Probe.LocationOf(discard)));
-    }
-
-    // As in `var seed = Environment.TickCount`.
-    private void ProbeVariable(VariableDeclaratorSyntax variable)
-    {
-        if (variable.Initializer?.Value is { } value and not RefExpressionSyntax
-            && _calls.AreInside(value)
-            && _model.Value.GetTypeInfo(value).Type?.SpecialType
-                is >= SpecialType.System_Int32 and <= SpecialType.System_UInt64)
-            Watch(value, "Mark", "Derived");
-    }
-
-    // The constructor may call helpers, whose probes can't tell from their own position that it's running.
-    private void WatchConstruction(BaseObjectCreationExpressionSyntax creation)
-    {
-        var mayBeDerived = creation is ObjectCreationExpressionSyntax { Type: var name }
-            ? name.DescendantTokens().Any(token => _history.DerivedTypes.Contains(token.ValueText))
-            : !_history.DerivedTypes.IsEmpty;
-        if (!(mayBeDerived || _probes.NeedsAllNames)
-            || _model.Value.GetOperation(creation) is not { Type: { IsRefLikeType: false } type } operation
-            || _probes.Class.KnownAssemblies.Contains(type.ContainingAssembly?.Name ?? "")
-            || !type.AllInterfaces.Any(contract => contract.Name == _probes.Class.WatchedInterface)
-            || DataAround(operation) is not null)
-            return;
-        if (Watch(creation, "Constructing", "Constructed") && creation is ImplicitObjectCreationExpressionSyntax unnamed)
-            _calls.NameType(unnamed, type);
-    }
-
-    // A mark belongs to one thread, so it cannot span an await.
-    private bool Watch(ExpressionSyntax value, string begin, string end)
-    {
-        if (value.DescendantNodesAndSelf().OfType<AwaitExpressionSyntax>().Any())
-            return false;
-        _calls.Around(value, new Probe(_probes.Target, end, "", $"{_probes.Target}.{begin}(),"));
-        return true;
     }
 
     private ProbedUse? Bind(SyntaxNode node) =>
@@ -192,8 +171,8 @@ internal sealed class ProbeWriter
 
     private Probe Used(SyntaxNode node, string label) => Probe.At(node, _probes.Target, "Used", $"\"{label}\"");
 
-    // Finds the outermost nameof or expression tree, where code is data.
-    private static IOperation? DataAround(IOperation operation)
+    /// <summary>Finds the outermost nameof or expression tree, where code is data.</summary>
+    public static IOperation? DataAround(IOperation operation)
     {
         IOperation? data = null;
         for (var outer = operation; outer is not null; outer = outer.Parent)

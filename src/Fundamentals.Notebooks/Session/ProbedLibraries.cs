@@ -3,7 +3,7 @@ using Fundamentals.Notebooks.Rewriting;
 
 namespace Fundamentals.Notebooks.Session;
 
-/// <summary>Decides which of a session's libraries get probes as they load, and warns about those that miss out.</summary>
+/// <summary>Decides which libraries get probes as they load, and warns about those that miss out.</summary>
 /// <param name="addProbes">The rewriter. It is passed in so that the browser, which needs none, can trim it.</param>
 internal sealed class ProbedLibraries(Func<string, ProbeSet, AssemblyImage?> addProbes)
 {

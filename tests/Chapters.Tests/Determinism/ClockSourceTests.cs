@@ -77,7 +77,7 @@ public sealed partial class ClockSourceTests
 
         Assert.Contains("System.IO.Compression.ZipArchiveEntry", users);
         Assert.All(users.Except(listed).Select(WithoutSystem), type => Assert.True(
-            reviewed.Exists(name => type == name || (name.EndsWith('.') && type.StartsWith(name, StringComparison.Ordinal))),
+            reviewed.Exists(name => name.EndsWith('.') ? type.StartsWith(name, StringComparison.Ordinal) : type == name),
             $"Add {type} to ProbedMembers, or give the reason why it needs no probe."));
     }
 

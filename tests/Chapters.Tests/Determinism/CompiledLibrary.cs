@@ -46,6 +46,7 @@ internal static class CompiledLibrary
             new List<IStep>().Add(new Expire());
             Ids.Format(1);
             _ = (Ids.Debug(isOn: false), new Coin(1).Flip(), fixedShuffler.Pick(), timed.Next(), Backoff.Bind(seeded)());
+            fixedShuffler.Tagged.Item2.Next();
             _ = (Shards.Of(7), new HashSet<Shards.Key> { new("tea") }, Shards.Total(), Dates.Parse("2030-03-04"));
             _ = (Backoff.IsCancelled(default), Backoff.TryEnter(new SemaphoreSlim(1)), Shards.OfSpan("tea"));
         });
@@ -58,8 +59,8 @@ internal static class CompiledLibrary
         ("Guid.NewGuid in Ids.Fresh", "Ids.Next();"),
         ("Guid.NewGuid in Ids.Fresh", "typeof(Ids).GetMethod(\"Next\").Invoke(null, null);"),
         ("DateTime.UtcNow in Ids.Audit", "Ids.Owner = null;"),
-        ("DateTime.UtcNow in new Invoice", "Activator.CreateInstance<Invoice<int>>();"),
-        ("DateTime.UtcNow in new Invoice", "new RushInvoice();"),
+        ("DateTime.UtcNow in the constructor of Invoice", "Activator.CreateInstance<Invoice<int>>();"),
+        ("DateTime.UtcNow in the constructor of Invoice", "new RushInvoice();"),
         ("TimeProvider.System in Lease.Renew", "((dynamic)realLease).Renew();"),
         ("TimeProvider.System in Lease.Renew", "Ids.Leased();"),
         ("DateTime.UtcNow in Lease.Logged", "new Lease(sim).Audit();"),
@@ -67,7 +68,7 @@ internal static class CompiledLibrary
         ("DateTimeOffset.Now in WallClock.Now", "stamper.Stamp();"),
         ("DateTime.Today in Policy.Today", "new FrozenPolicy().Real();"),
         ("DateTime.UtcNow in Expire.Run", "pipeline.Run();"),
-        ("Environment.TickCount64 in new Meter", "new Meter().Read();"),
+        ("Environment.TickCount64 in the constructor of Meter", "new Meter().Read();"),
         ("Environment.TickCount64 in Ids.Ticks", "readTicks();"),
         ("DateTime.Now in the static initializer of Ids", "Ids.Ambient();"),
         ("DateTime.Now in Money.op_Addition", "var sum = new Money(); sum += sum;"),
@@ -81,12 +82,13 @@ internal static class CompiledLibrary
         ("new Random() in Backoff.Pick", "Backoff.Pick();"),
         ("new Random() in Coin.Flip", "coin.Flip();"),
         ("new Random() in Backoff.Bind", "nextDelay();"),
-        ("a Random seeded from the wall clock or another random source in Shuffler.Pick", "shuffler.Pick();"),
-        ("a Random seeded from the wall clock or another random source in Shuffler.PickAgain", "shuffler.PickAgain();"),
-        ("a Random seeded from the wall clock or another random source in Shuffler.PickOnce", "shuffler.PickOnce();"),
+        ("a Random whose seed differs on every run in Shuffler.Pick", "shuffler.Pick();"),
+        ("a Random whose seed differs on every run in Shuffler.PickAgain", "shuffler.PickAgain();"),
+        ("a Random whose seed differs on every run in Shuffler.PickOnce", "shuffler.PickOnce();"),
+        ("a Random whose seed differs on every run in Shuffler.PickByTicks", "shuffler.PickByTicks();"),
         ("DateTime.UtcNow in Dates.Query", "Dates.Query();"),
         ("String.GetHashCode in Customer.Bucket", "_ = new Shards.Customer(\"Ann\").Bucket;"),
-        ("the work that Task.Run moves to another thread in Backoff.Offload", "_ = Backoff.Offload();"),
+        ("Task.Run in Backoff.Offload", "_ = Backoff.Offload();"),
         ("Task.Delay in Backoff.SleepAsync", "_ = Backoff.SleepAsync();"),
         ("a CancellationTokenSource timeout in Backoff.IsCancelled", "Backoff.IsCancelled(new[] { token }[0]);"),
         ("the timeout of SemaphoreSlim.Wait in Backoff.TryEnter", "Backoff.TryEnter(new SemaphoreSlim(0));"),
@@ -229,6 +231,9 @@ internal static class CompiledLibrary
             readonly Random random = new(seed ?? Environment.TickCount);
             readonly Random derived = new(Random.Shared.Next());
             readonly Random stored = Stored();
+            readonly Random ticked = new((int)DateTime.Now.Ticks);
+            public readonly (Guid, Random) Tagged = (Guid.NewGuid(), new Random(42));
+            public int PickByTicks() => ticked.Next(9);
             static int lastSeed;
             public int Pick() => random.Next(9);
             public int PickAgain() => derived.Next(9);

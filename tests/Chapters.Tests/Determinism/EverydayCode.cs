@@ -106,8 +106,13 @@ internal static class EverydayCode
         }
         class SlowHandler : HttpMessageHandler
         {
-            protected override async Task<HttpResponseMessage> SendAsync(HttpRequestMessage _, CancellationToken __) => new();
+            protected override async Task<HttpResponseMessage> SendAsync(
+                HttpRequestMessage request, CancellationToken cancel) => new();
         }
+        var tickSeeded = new Random(Environment.TickCount);
+        class Lottery(int seed) { public Random Random = new(seed); }
+        var lottery = new Lottery((int)DateTime.Now.Ticks | 1 << 30);
+        var carts = new System.Collections.Concurrent.ConcurrentDictionary<int, List<int>> { [1] = [1], [2] = [2] };
         IEnumerable<string> Tags() => tags;
         class Spinner(int seed) : Random(seed);
         var shelf = System.Collections.Frozen.FrozenSet.ToFrozenSet(new Sku[] { new("tea"), new("jam") });
@@ -150,6 +155,15 @@ internal static class EverydayCode
             DateTime.TryParseExact("n/a", "yyyy-MM-dd", null, default, out _);
             new Poller { Clock = sim, Random = seeded }.Random.Next();
             await ann.Delay(1.Seconds).ContinueWith(_ => { }, TaskContinuationOptions.ExecuteSynchronously);
+            foreach (var item in carts.GetOrAdd(1, _ => [])) ann.Note($"{item}");
+            foreach (var cart in carts.Values) cart.Capacity = 8;
+            foreach (var cart in carts) if (cart.Key > sim.GetUtcNow().Year) carts.TryRemove(cart.Key, out _);
+            var isFound = false;
+            foreach (var tag in tags) if (tag == "new") { isFound = true; break; }
+            new HttpRequestMessage().Headers.TryGetValues("Idempotency-Key", out var keys);
+            new List<int>().AddRange(isFound ? [1] : [2, 3]);
+            byte face = seeded.Next(2) switch { 0 => 1, _ => 2 };
+            _ = ann.Delay(hour) is { IsCompleted: true };
             bool HasMany() { foreach (var item in stock) { if (item.Value > 1) return true; } return false; }
             var doubled = new Dictionary<string, int>();
             foreach (var item in stock) doubled[item.Key] = 2 * item.Value;
@@ -220,8 +234,8 @@ internal static class EverydayCode
         ("new Random()", "dice.Next();"),
         ("new Random()", "new Dice().Roll();"),
         ("new Random()", "new LoadedDice().Next();"),
-        ("a Random seeded from the wall clock or another random source", "timeSeeded.Next();"),
-        ("a Random seeded from the wall clock or another random source", "drawnSeeded.Next();"),
+        ("a Random whose seed differs on every run", "timeSeeded.Next();"),
+        ("a Random whose seed differs on every run", "drawnSeeded.Next();"),
         ("String.GetHashCode", "_ = \"tea\".GetHashCode() % 3;"),
         ("String.GetHashCode", "_ = EqualityComparer<string>.Default.GetHashCode(\"tea\") % 3;"),
         ("Sku.GetHashCode", "_ = new Sku(\"tea\").GetHashCode() % 3;"),
@@ -269,6 +283,14 @@ internal static class EverydayCode
         ("the order of this ImmutableHashSet", "var sum = 0; foreach (var tag in tags) sum += tag[0] * seeded.Next(9);"),
         ("the order of this ImmutableHashSet",
             "var rank = new Dictionary<string, int>(); foreach (var tag in tags) rank.Add(tag, 1); rank.First();"),
+        ("the order of this ImmutableHashSet", "var list = tags.ToList(); list.OrderBy(tag => tag.Length).First();"),
+        ("the order of this ImmutableHashSet", "tags.Where(_ => seeded.Next(2) > 0).Order().Count();"),
+        ("the order of this ImmutableHashSet",
+            "var (i, slots) = (0, new SortedList<string, int>()); foreach (var t in tags) { slots[t] = i; i++; }"),
+        ("a Random whose seed differs on every run", "tickSeeded.Next();"),
+        ("a Random whose seed differs on every run", "lottery.Random.Next();"),
+        ("Task.Delay", "_ = deadline is { IsCompleted: true };"),
+        ("this statement", "_ = (Watch: watch, 1) is { Watch.ElapsedTicks: > 5 };"),
         ("Tuple.GetHashCode", "_ = Tuple.Create(\"tea\", 1).GetHashCode() % 3;"),
         ("a CancellationTokenSource timeout", "await new MemoryStream().WriteAsync(new byte[1], token);"),
         ("Stopwatch", "_ = watch is { ElapsedMilliseconds: > 5 };"),
@@ -276,10 +298,10 @@ internal static class EverydayCode
         ("DateTime.UtcNow", "_ = dt.UtcNow;"),
         ("Timer", "new Poller().Timer = new(_ => { });"),
         ("HttpClient.Timeout", "await new HttpClient(new SlowHandler()).GetAsync(\"http://shop\");"),
-        ("the work that Task.Run moves to another thread", "_ = Task.Run(() => { });"),
-        ("the work that Parallel.For moves to another thread", "Parallel.For(0, 1, _ => { });"),
-        ("the work that Task.WhenEach moves to another thread", "Task.WhenEach(ann.Delay(hour));"),
-        ("the work that Task.ContinueWith moves to another thread", "ann.Delay(hour).ContinueWith(_ => { });"),
+        ("Task.Run", "_ = Task.Run(() => { });"),
+        ("Parallel.For", "Parallel.For(0, 1, _ => { });"),
+        ("Task.WhenEach", "Task.WhenEach(ann.Delay(hour));"),
+        ("Task.ContinueWith", "ann.Delay(hour).ContinueWith(_ => { });"),
         ("Enumerable.Shuffle", "new[] { 1, 2 }.Shuffle().First();"),
         ("RandomNumberGenerator", "System.Security.Cryptography.RandomNumberGenerator.Fill(new byte[1].AsSpan());"),
         ("this Polly pipeline", "await breaker.ExecuteAsync(async _ => 1);"),
@@ -307,12 +329,13 @@ internal static class EverydayCode
 
     public static void AssertWarnsOfAllHazards(string output) => AssertWarnsOf(Hazards, output);
 
+    // Every cell here has the same name, and a cell shows the same warning for the same line only once.
     public static string CellOf(IEnumerable<(string Api, string Script)> hazards) =>
-        string.Join('\n', hazards.Select(hazard => Simulate(hazard.Script)));
+        string.Join('\n', hazards.Select(hazard => Simulate(hazard.Script)).Prepend("#line 1000"));
 
     public static void AssertWarnsOf(IEnumerable<(string Api, string Script)> hazards, string output) => Assert.Equal(
         hazards.Select(hazard => hazard.Api),
         output.Split("Warning: ").Skip(1)
             .Select(text => text.Split(
-                [": ", " runs on", " ignores", " could not", " may differ"], StringSplitOptions.None)[1]));
+                [": ", " runs on", " ignores", " could not", " may differ", " moves"], StringSplitOptions.None)[1]));
 }

@@ -69,6 +69,28 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             + "to Start.\n",
             await RunAsync("new Follower(resets: true);"));
         Assert.StartsWith("Warning: Cell 2, line 1: Guid.NewGuid", await RunAsync("Basket basket = new();"));
+        Assert.StartsWith(
+            "Warning: Cell 2, line 1: Guid.NewGuid",
+            await RunAsync("T Make<T>() where T : new() => new T(); Make<Basket>();"));
+    }
+
+    [Fact]
+    public async Task Run_BackgroundTaskResumesOnTheThreadPool_StillWarns()
+    {
+        var output = await RunAsync("""
+            Task consumer = null;
+            async Task Consume(Task order) { await order; Guid.NewGuid(); }
+            Simulate(async (sim, ann) =>
+            {
+                var order = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+                consumer = Consume(order.Task);
+                order.SetResult();
+            });
+            await consumer;
+            Guid.NewGuid();
+            """);
+
+        Assert.Matches(@"^Warning: Cell 2, line 2: Guid\.NewGuid .* has also left the simulation's thread.*\n$", output);
     }
 
     [Fact]
@@ -192,9 +214,13 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             Expression<Func<Random, int>> rollTree = random => random.Next();
             var (now, rollWith) = (nowTree.Compile(), rollTree.Compile());
             var held = new SpinLock(false);
+            Expression<Func<int, bool>> isPast = day => day < DateTime.UtcNow.Day;
+            var days = new[] { 1 }.AsQueryable();
+            var shuffled = days.OrderBy(_ => unseeded.Next());
             Simulate(async (sim, ann) =>
             {
                 rollWith(seeded);
+                days.OrderBy(_ => seeded.Next()).Count(_ => seeded.Next() > 0);
                 ((dynamic)seeded).Next();
                 Task.CompletedTask.Wait(hour);
                 var taken = false;
@@ -221,6 +247,9 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             ("new Random()", "rollWith(unseeded);"),
             ("DateTime.Now", "new[] { 1 }.AsQueryable().Count(n => n < DateTime.Now.Day);"),
             ("Guid.NewGuid", "(from n in new[] { 1 }.AsQueryable() orderby Guid.NewGuid() select n).Sum();"),
+            ("DateTime.UtcNow", "days.Count(isPast);"),
+            ("new Random()", "foreach (var day in shuffled) { }"),
+            ("new Random()", "days.Count(_ => unseeded.Next() > 0);"),
             ("new Random()", "((dynamic)unseeded).Next();"),
             ("Stopwatch", "dynamic timer = watch; _ = timer.Elapsed;"),
             ("SemaphoreSlim.Wait through dynamic", "((dynamic)new SemaphoreSlim(0)).Wait(1);"),

@@ -17,9 +17,9 @@ public sealed class LibraryProbeTests : IDisposable
 
         await _session.AssertWarnsOfAsync(CompiledLibrary.Hazards);
         Assert.Equal(
-            "Warning: Cell 2, line 2: Guid.NewGuid in new Register ignores the simulation's seed, so the run cannot be "
-            + "replayed. In a simulation, use a counter, or an ID drawn from client.Random or node.Random, and move this "
-            + "from the constructor to Start.\n",
+            "Warning: Cell 2, line 2: Guid.NewGuid in the constructor of Register ignores the simulation's seed, so "
+            + "the run cannot be replayed. In a simulation, use a counter, or an ID drawn from client.Random or "
+            + "node.Random, and move this from the constructor to Start.\n",
             await _session.TextOfAsync("var sim = new Simulation(1);\nsim.AddNode(\"shop\", new Register());"));
         EverydayCode.AssertWarnsOf(
             [("Guid.NewGuid in Ids.Fresh", ""), ("DateTime.UtcNow in Ids.Audit", ""),

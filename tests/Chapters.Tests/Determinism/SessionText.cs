@@ -14,6 +14,7 @@ internal static class SessionText
             + string.Join('\n', result.Error?.Traceback ?? []);
     }
 
-    public static async Task AssertWarnsOfAsync(this CSharpSession session, params (string Api, string Script)[] hazards) =>
+    public static async Task AssertWarnsOfAsync(
+        this CSharpSession session, params (string Api, string Script)[] hazards) =>
         EverydayCode.AssertWarnsOf(hazards, await session.TextOfAsync(EverydayCode.CellOf(hazards)));
 }

@@ -12,7 +12,7 @@ internal sealed record CallPlan(ProbeLabels Labels, int[] Arguments, bool NeedsV
 /// <summary>Matches the calls in one library against a <see cref="ProbeSet"/>.</summary>
 internal sealed class CallPlanner(ModuleDefinition module, ProbeSet probes)
 {
-    private const string UnknownOrder = "order.PassedOn";
+    private const string OrderLabel = "order.Used";
 
     private readonly Dictionary<(MethodReference, bool), CallPlan?> _plans = [];
 
@@ -44,8 +44,8 @@ internal sealed class CallPlanner(ModuleDefinition module, ProbeSet probes)
         if (probes.LabelOf("any", type, name) is { } any)
             return new(new(null, null, any), [], NeedsValues: false);
 
-        var needsArguments = (probes.LabelOf("outcome", type, name) ?? probes.LabelOf("argument", type, name)) is not null;
-        var arguments = needsArguments ? ListedArguments(callee) : [];
+        var byArgument = probes.LabelOf("outcome", type, name) ?? probes.LabelOf("argument", type, name);
+        var arguments = byArgument is null ? [] : ListedArguments(callee);
         var shape = new UseShape(
             IsConstructor: name == ".ctor",
             IsStatic: !callee.HasThis,
@@ -75,11 +75,11 @@ internal sealed class CallPlanner(ModuleDefinition module, ProbeSet probes)
             ? isUnordered || IsSequence(owner) || owner.Name == "IDictionary"
             : isUnordered && callee.Name is "get_Keys" or "get_Values" or "ToArray";
         if (enumerates && callee.HasThis)
-            return new(new(UnknownOrder, null, null), []);
+            return new(new(OrderLabel, null, null), []);
         int[] sequences = owner.Scope == module || ProbeEnumerations.IgnoresOrder(callee.Name)
             ? []
             : [.. from parameter in callee.Parameters where IsSequence(parameter.ParameterType) select parameter.Index];
-        return sequences.Length > 0 ? new(new(null, UnknownOrder, null), sequences) : null;
+        return sequences.Length > 0 ? new(new(null, OrderLabel, null), sequences) : null;
     }
 
     private static bool IsExtension(MethodReference callee) =>

@@ -35,7 +35,7 @@ internal static class IlTypes
     public static string MemberName(string method) =>
         method is ['g' or 's', 'e', 't', '_', .. var property] ? property : method;
 
-    /// <summary>Describes a method as "Namespace:Type.Method", with its source name even in a lambda or iterator.</summary>
+    /// <summary>Describes a method as "Namespace:Type.Method", by its source name even in a lambda.</summary>
     public static string Describe(MethodDefinition method)
     {
         var (type, name) = (method.DeclaringType, SourceName(method.Name));
@@ -47,7 +47,7 @@ internal static class IlTypes
         var typeName = WithoutArity(type.Name);
         return $"{outermost.Namespace}:" + name switch
         {
-            ".ctor" => $"new {typeName}",
+            ".ctor" => $"the constructor of {typeName}",
             ".cctor" => $"the static initializer of {typeName}",
             _ => $"{typeName}.{MemberName(name[(name.LastIndexOf('.') + 1)..])}",
         };

@@ -9,9 +9,15 @@ namespace Fundamentals.Simulator;
 /// </summary>
 internal sealed class LoopThread
 {
+    private static readonly AsyncLocal<LoopThread?> Origin = new();
+
     private volatile Thread? _thread;
+    private LoopThread? _outer;
     private SynchronizationContext? _context;
     private Activity? _activity;
+
+    /// <summary>Gets a value indicating whether this code started in a run, but is now running outside it.</summary>
+    public static bool HasEscaped => Origin.Value is { IsCurrent: false };
 
     public bool IsRunning => _thread is not null;
 
@@ -32,6 +38,7 @@ internal sealed class LoopThread
         _context = SynchronizationContext.Current;
         SynchronizationContext.SetSynchronizationContext(null);
         (_activity, Activity.Current) = (Activity.Current, null);
+        (_outer, Origin.Value) = (Origin.Value, this);
         _thread = Thread.CurrentThread;
     }
 
@@ -40,7 +47,8 @@ internal sealed class LoopThread
         _thread = null;
         SynchronizationContext.SetSynchronizationContext(_context);
         Activity.Current = _activity;
-        (_context, _activity) = (null, null);
+        Origin.Value = _outer;
+        (_context, _activity, _outer) = (null, null, null);
     }
 
     /// <summary>Throws if a run is under way and this is not its thread.</summary>
