@@ -50,6 +50,7 @@ internal static class Hazards
         "IDbCommand" or "DbCommand" or "SqliteCommand" or "NpgsqlCommand" => SqlHazards.OfCommand(value),
         "order" => OrderHazards.Of(value),
         "extern" => MemberHazards.Native(member["extern.".Length..]),
+        "generator" => Hazard.Unchecked("the seed of the generator", SeededStreams),
         "unprobed" => Hazard.Unchecked("this statement", "simpler statements, with one call each"),
         "unbound" => DynamicHazards.Unchecked(member["unbound.".Length..]),
         "dynamic" => DynamicHazards.Of(member["dynamic.".Length..], value),
@@ -128,6 +129,11 @@ internal static class Hazards
         "ILGenerator" => Tracking.OfEmitted(value, site),
         "DateTime" or "DateTimeOffset" or "DateOnly" or "Convert" or "XmlConvert" =>
             ClockHazards.OfParsed(member, value),
+
+        // The type is unknown here, and a plain number such as 1.5 also parses as a date.
+        "IParsable" or "ISpanParsable" when value is not string text || double.TryParse(text, provider: null, out _) =>
+            null,
+        "IParsable" or "ISpanParsable" => ClockHazards.OfParsed(member, value),
         "File" or "FileStream" or "StreamReader" => ObjectHazards.OfPath(value),
         "RSA" or "SymmetricAlgorithm" when member is not "RSA.Create" => KeyHazards.OfPadding(value),
         "order" => value is null ? null : Of(member, value),

@@ -20,7 +20,7 @@ internal static class NodeConstruction
 
     public static void Begin() => (Depth, Misses) = (Depth + 1, 0);
 
-    public static void End() => Depth--;
+    public static void End() => Depth = Math.Max(Depth - 1, 0);
 
     /// <summary>Looks at the stack, because the constructor's arguments are in the scope too, but are inputs.</summary>
     public static bool IsRunning()

@@ -214,7 +214,9 @@ internal static class ProbedMembers
         """;
 
     private const string Dates = """
-        when DateTime DateTimeOffset DateOnly ToDateTime ToDateTimeOffset
+        when DateTime DateTimeOffset DateOnly ToDateTime ToDateTimeOffset IParsable ISpanParsable
+        argument System.IParsable Parse TryParse
+        argument System.ISpanParsable Parse TryParse
         argument System.DateTime Parse TryParse ParseExact TryParseExact
         argument System.DateTimeOffset Parse TryParse ParseExact TryParseExact
         argument System.DateOnly Parse TryParse ParseExact TryParseExact

@@ -51,7 +51,7 @@ internal static class Seeds
     /// <summary>Ends a mark, and tells whether the value depends on a hazard, directly or through a variable.</summary>
     public static bool Derive<T>(int mark, T value)
     {
-        OpenMarks--;
+        OpenMarks = Math.Max(OpenMarks - 1, 0);
         if (HazardCount == mark)
             return !Tainted.IsEmpty && BitsOf(value) is { } known && Tainted.ContainsKey(known);
         if (Tainted.Count >= MaxRemembered)

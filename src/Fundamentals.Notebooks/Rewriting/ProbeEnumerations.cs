@@ -140,11 +140,11 @@ internal sealed class ProbeEnumerations(
             : uses.Select(use => Follow(use, isCopy: true)).DefaultIfEmpty().Max();
     }
 
-    // A plain dictionary or set enumerates in the order of insertion, so it is a copy like any other.
+    // A plain dictionary or set enumerates in the order of insertion, so it's a copy. Later cells may read a field.
     private bool ForgetsOrder(IOperation? collection) => collection is not null
         && (!KeepsOrder(collection.Type) || IsSortedLater(collection)
             || ((IsKeyed(collection.Type) || collection.Type?.Name.EndsWith("Set", StringComparison.Ordinal) == true)
-                && model.GetSymbolInfo(collection.Syntax).Symbol is { } variable
+                && model.GetSymbolInfo(collection.Syntax).Symbol is ILocalSymbol variable
                 && FollowVariable(variable, collection) == Order.Ignored));
 
     private bool IsSortedLater(IOperation? list) =>

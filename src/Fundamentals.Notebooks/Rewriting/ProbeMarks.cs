@@ -1,5 +1,6 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
+using Microsoft.CodeAnalysis.Operations;
 
 namespace Fundamentals.Notebooks.Rewriting;
 
@@ -15,6 +16,8 @@ internal sealed class ProbeMarks(ProbeSet probes, ProbeCalls calls, Lazy<Semanti
             return;
         foreach (var creation in root.DescendantNodes().OfType<BaseObjectCreationExpressionSyntax>())
             WatchConstruction(creation);
+        foreach (var call in root.DescendantNodes().OfType<InvocationExpressionSyntax>())
+            WatchActivation(call);
     }
 
     // As in `var start = Environment.TickCount`, `seed = …` or `new Shop(…)`.
@@ -28,9 +31,11 @@ internal sealed class ProbeMarks(ProbeSet probes, ProbeCalls calls, Lazy<Semanti
         _ => null,
     };
 
+    // A mark belongs to one thread, so a seed's can't span an await.
     private void WatchSeed(ExpressionSyntax value)
     {
         if (value is not RefExpressionSyntax && calls.AreInside(value)
+            && !value.DescendantNodesAndSelf().OfType<AwaitExpressionSyntax>().Any()
             && model.Value.GetTypeInfo(value) is var types && IsInteger(types.Type) && IsInteger(types.ConvertedType))
             Watch(value, "Mark", "Derived");
     }
@@ -50,18 +55,24 @@ internal sealed class ProbeMarks(ProbeSet probes, ProbeCalls calls, Lazy<Semanti
             || !(type is ITypeParameterSymbol || type.AllInterfaces.Any(IsWatched))
             || ProbeWriter.DataAround(operation) is not null)
             return;
-        if (Watch(creation, "Constructing", "Constructed") && creation is ImplicitObjectCreationExpressionSyntax unnamed)
+        Watch(creation, "Constructing", "Constructed");
+        if (creation is ImplicitObjectCreationExpressionSyntax unnamed)
             calls.NameType(unnamed, type);
+    }
+
+    private void WatchActivation(InvocationExpressionSyntax call)
+    {
+        if (call.Expression is MemberAccessExpressionSyntax { Name.Identifier.ValueText: "CreateInstance" }
+            && model.Value.GetOperation(call) is IInvocationOperation { TargetMethod.ReturnsVoid: false } operation
+            && ProbeWriter.DataAround(operation) is null)
+            Watch(call, "Constructing", "Constructed");
     }
 
     private bool IsWatched(INamedTypeSymbol contract) => contract.Name == probes.Class.WatchedInterface;
 
-    // A mark belongs to one thread, so it cannot span an await.
-    private bool Watch(ExpressionSyntax value, string begin, string end)
+    private void Watch(ExpressionSyntax value, string begin, string end)
     {
-        if (value.DescendantNodesAndSelf().OfType<AwaitExpressionSyntax>().Any())
-            return false;
-        calls.Around(value, new Probe(probes.Target, end, "", $"{probes.Target}.{begin}(),"));
-        return true;
+        if (!ProbeCalls.IsChainTail(value))
+            calls.Around(value, new Probe(probes.Target, end, "", $"{probes.Target}.{begin}(),"));
     }
 }

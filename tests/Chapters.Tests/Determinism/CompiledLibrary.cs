@@ -25,6 +25,7 @@ internal static class CompiledLibrary
         var (coin, shuffler, signer) = (new Coin(), new Shuffler(), new Signer());
         var (entries, nextDelay, compiled) = (ledger.Take(1), Backoff.Bind(unseeded), Dates.Compile());
         var (fixedShuffler, timed) = (new Shuffler(1), Shuffler.Timed(42, isVerbose: false));
+        var xorShift = new XorShift();
         class RushInvoice : Invoice<int>;
         class FrozenPolicy : Policy
         {
@@ -86,6 +87,7 @@ internal static class CompiledLibrary
         ("a Random whose seed differs on every run in Shuffler.PickAgain", "shuffler.PickAgain();"),
         ("a Random whose seed differs on every run in Shuffler.PickOnce", "shuffler.PickOnce();"),
         ("a Random whose seed differs on every run in Shuffler.PickByTicks", "shuffler.PickByTicks();"),
+        ("the seed of the generator in XorShift.Next", "xorShift.Next();"),
         ("DateTime.UtcNow in Dates.Query", "Dates.Query();"),
         ("String.GetHashCode in Customer.Bucket", "_ = new Shards.Customer(\"Ann\").Bucket;"),
         ("Task.Run in Backoff.Offload", "_ = Backoff.Offload();"),
@@ -246,6 +248,11 @@ internal static class CompiledLibrary
                     start++;
                 return start == 0 ? null : new(seed);
             }
+        }
+        public class XorShift
+        {
+            int state = Environment.TickCount;
+            public int Next() => state ^= state << 13;
         }
         public class Signer
         {

@@ -113,6 +113,7 @@ internal static class EverydayCode
         class Lottery(int seed) { public Random Random = new(seed); }
         var lottery = new Lottery((int)DateTime.Now.Ticks | 1 << 30);
         var carts = new System.Collections.Concurrent.ConcurrentDictionary<int, List<int>> { [1] = [1], [2] = [2] };
+        T ParseAs<T>(string text) where T : IParsable<T> => T.Parse(text, null);
         IEnumerable<string> Tags() => tags;
         class Spinner(int seed) : Random(seed);
         var shelf = System.Collections.Frozen.FrozenSet.ToFrozenSet(new Sku[] { new("tea"), new("jam") });
@@ -164,6 +165,7 @@ internal static class EverydayCode
             new List<int>().AddRange(isFound ? [1] : [2, 3]);
             byte face = seeded.Next(2) switch { 0 => 1, _ => 2 };
             _ = ann.Delay(hour) is { IsCompleted: true };
+            _ = (ParseAs<double>("1.5"), ParseAs<DateTime>("2030-03-04"));
             bool HasMany() { foreach (var item in stock) { if (item.Value > 1) return true; } return false; }
             var doubled = new Dictionary<string, int>();
             foreach (var item in stock) doubled[item.Key] = 2 * item.Value;
@@ -291,6 +293,7 @@ internal static class EverydayCode
         ("a Random whose seed differs on every run", "lottery.Random.Next();"),
         ("Task.Delay", "_ = deadline is { IsCompleted: true };"),
         ("this statement", "_ = (Watch: watch, 1) is { Watch.ElapsedTicks: > 5 };"),
+        ("the current date that IParsable.Parse fills in", "ParseAs<DateTime>(\"10:00\");"),
         ("Tuple.GetHashCode", "_ = Tuple.Create(\"tea\", 1).GetHashCode() % 3;"),
         ("a CancellationTokenSource timeout", "await new MemoryStream().WriteAsync(new byte[1], token);"),
         ("Stopwatch", "_ = watch is { ElapsedMilliseconds: > 5 };"),

@@ -68,10 +68,14 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             + "simulation, use client.Random, node.Random or sim.Random(\"name\"), and move this from the constructor "
             + "to Start.\n",
             await RunAsync("new Follower(resets: true);"));
-        Assert.StartsWith("Warning: Cell 2, line 1: Guid.NewGuid", await RunAsync("Basket basket = new();"));
-        Assert.StartsWith(
-            "Warning: Cell 2, line 1: Guid.NewGuid",
-            await RunAsync("T Make<T>() where T : new() => new T(); Make<Basket>();"));
+        foreach (var creation in new[]
+        {
+            "Basket basket = new();",
+            "T Make<T>() where T : new() => new T(); Make<Basket>();",
+            "Activator.CreateInstance(typeof(Basket));",
+            "class Sized(int size) : Basket; new Sized(await Task.Run(() => 1));",
+        })
+            Assert.StartsWith("Warning: Cell 2, line 1: Guid.NewGuid", await RunAsync(creation));
     }
 
     [Fact]

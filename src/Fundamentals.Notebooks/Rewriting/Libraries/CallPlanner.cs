@@ -16,12 +16,18 @@ internal sealed class CallPlanner(ModuleDefinition module, ProbeSet probes)
 
     private readonly Dictionary<(MethodReference, bool), CallPlan?> _plans = [];
 
+    private readonly Lazy<bool> _hasStaticSources = new(() => module.GetMemberReferences().Any(member =>
+        probes.LabelOf("static", IlTypes.ListedName(member.DeclaringType), IlTypes.MemberName(member.Name)) is not null));
+
     // Otherwise any such collection came from a cell or another library, whose probe saw it being passed.
     private readonly bool _hasUnordered = probes.ProbesEnumerations
         && module.GetTypeReferences().Any(type => probes.IsUnordered(IlTypes.ListedName(type)));
 
     /// <summary>Gets a value indicating whether the library uses <c>dynamic</c>.</summary>
     public bool HasDynamicCalls { get; } = module.HasTypeReference("Microsoft.CSharp.RuntimeBinder.Binder");
+
+    /// <summary>Gets a value indicating whether the library calls a member of the kind <c>static</c> anywhere.</summary>
+    public bool HasStaticSources => _hasStaticSources.Value;
 
     /// <summary>Plans the probes of an instruction that names a method; null if it needs none.</summary>
     public CallPlan? For(MethodReference callee, OpCode code)
