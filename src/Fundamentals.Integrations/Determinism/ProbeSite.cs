@@ -55,6 +55,7 @@ internal readonly struct ProbeSite(string place, Type? constructing, bool isLibr
     {
         if (found is null || Attribute(found) is not { } hazard)
             return;
+        Seeds.Taint();
         if (Simulation.Current is { WarningLog: var log })
         {
             if (!log.Has(hazard) && (isLibrary ? LibraryQuota.Limit(hazard, place, log) : hazard) is { } shown)
@@ -68,10 +69,6 @@ internal readonly struct ProbeSite(string place, Type? constructing, bool isLibr
         else if (LoopThread.HasEscaped)
         {
             Publish(hazard with { Replacement = $"{hazard.Replacement}. {Escaped}" });
-        }
-        else
-        {
-            Seeds.Taint();
         }
     }
 

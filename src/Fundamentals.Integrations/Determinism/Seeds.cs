@@ -45,7 +45,7 @@ internal static class Seeds
         return HazardCount;
     }
 
-    /// <summary>Notes a hazard outside a simulation, which affects any value being computed between marks.</summary>
+    /// <summary>Notes a hazard, which affects any value being computed between marks.</summary>
     public static void Taint() => HazardCount++;
 
     /// <summary>Ends a mark, and tells whether the value depends on a hazard, directly or through a variable.</summary>
@@ -92,8 +92,14 @@ internal static class Seeds
             return Hazard.Unseeded("Random.Shared", Hazards.SeededStreams);
 
         // A fuzzer may draw one seed for the simulation and its inputs. Errors then print that seed.
+        // A seed that was drawn during this run has warned already.
         if (TaintedInstances.TryGetValue(random, out var seed))
-            return seed.Value == (uint?)Simulation.Current?.Seed ? null : VaryingSeed;
+        {
+            return Simulation.Current is { } run
+                && (seed.Value == (uint)run.Seed || run.WarningLog.Nondeterminism is not null)
+                ? null
+                : VaryingSeed;
+        }
 
         // .NET uses xoshiro only when there is no seed: seeded instances must keep their historical sequence.
         var generator = Generator?.GetValue(random);

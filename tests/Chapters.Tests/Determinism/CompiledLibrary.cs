@@ -88,6 +88,8 @@ internal static class CompiledLibrary
         ("a Random whose seed differs on every run in Shuffler.PickOnce", "shuffler.PickOnce();"),
         ("a Random whose seed differs on every run in Shuffler.PickByTicks", "shuffler.PickByTicks();"),
         ("the seed of the generator in XorShift.Next", "xorShift.Next();"),
+        ("RandomNumberGenerator in Lottery.FreshSeed", "Billing.Lottery.Draw();"),
+        ("a Random whose seed differs on every run in Lottery.Draw", "Billing.Lottery.Draw();"),
         ("DateTime.UtcNow in Dates.Query", "Dates.Query();"),
         ("String.GetHashCode in Customer.Bucket", "_ = new Shards.Customer(\"Ann\").Bucket;"),
         ("Task.Run in Backoff.Offload", "_ = Backoff.Offload();"),
@@ -247,6 +249,18 @@ internal static class CompiledLibrary
                 if (isVerbose)
                     start++;
                 return start == 0 ? null : new(seed);
+            }
+        }
+        public class Lottery(int seed, bool isShared)
+        {
+            readonly Random random = new(seed);
+            static Lottery shared;
+            public static int Draw() => (shared ??= new(FreshSeed(), true)).random.Next();
+            static int FreshSeed()
+            {
+                var bytes = new byte[4];
+                RandomNumberGenerator.Fill(bytes);
+                return BitConverter.ToInt32(bytes) | 1 << 30;
             }
         }
         public class XorShift

@@ -294,6 +294,7 @@ internal static class EverydayCode
         ("Task.Delay", "_ = deadline is { IsCompleted: true };"),
         ("this statement", "_ = (Watch: watch, 1) is { Watch.ElapsedTicks: > 5 };"),
         ("the current date that IParsable.Parse fills in", "ParseAs<DateTime>(\"10:00\");"),
+        ("Environment.TickCount", "new Random(Environment.TickCount).Next();"),
         ("Tuple.GetHashCode", "_ = Tuple.Create(\"tea\", 1).GetHashCode() % 3;"),
         ("a CancellationTokenSource timeout", "await new MemoryStream().WriteAsync(new byte[1], token);"),
         ("Stopwatch", "_ = watch is { ElapsedMilliseconds: > 5 };"),

@@ -18,7 +18,9 @@ internal sealed class MethodRewriter(MethodDefinition method, CallPlanner planne
         if (Generators.Advances(method) && planner.HasStaticSources)
             Add(_before, method.Body.Instructions[0], code => code.Report("generator.Seed"));
         foreach (var consumer in SeedExpressions.ConsumersIn(method.Body))
-            WatchSeed(consumer);
+            WatchSeed(SeedExpressions.StartOf(consumer, method.Body), [consumer]);
+        if (SeedExpressions.ReturnsOf(method) is { Count: > 0 } returns)
+            WatchSeed(method.Body.Instructions[0], returns);
         foreach (var instruction in method.Body.Instructions)
             Visit(instruction);
         if (_before.Count + _after.Count == 0)
@@ -150,11 +152,12 @@ internal sealed class MethodRewriter(MethodDefinition method, CallPlanner planne
             code.Add(OpCodes.Pop);
     }
 
-    private void WatchSeed(Instruction consumer)
+    private void WatchSeed(Instruction start, List<Instruction> consumers)
     {
         VariableDefinition? mark = null;
-        Add(_before, StartOf(SeedExpressions.StartOf(consumer, method.Body)), code => mark = code.Mark());
-        Add(_before, StartOf(consumer), code => code.EndMark(mark!));
+        Add(_before, StartOf(start), code => mark = code.Mark());
+        foreach (var consumer in consumers)
+            Add(_before, StartOf(consumer), code => code.EndMark(mark!));
     }
 
     // A prefix such as `constrained.` must stay next to its instruction.

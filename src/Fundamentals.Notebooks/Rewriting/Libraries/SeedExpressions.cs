@@ -15,6 +15,14 @@ internal static class SeedExpressions
             Pushes(store) == 0 && variables.Contains(VariableOf(store, body)!)));
     }
 
+    /// <summary>Lists the returns of a method such as <c>NewSeed</c>, whose whole body computes a seed.</summary>
+    public static List<Instruction> ReturnsOf(MethodDefinition method) =>
+        method.ReturnType.MetadataType == MetadataType.Int32
+        && (method.DeclaringType.Name + method.Name).Contains("Seed", StringComparison.Ordinal)
+        && method.Body.Instructions.All(instruction => instruction.OpCode != OpCodes.Tail)
+            ? [.. method.Body.Instructions.Where(instruction => instruction.OpCode == OpCodes.Ret)]
+            : [];
+
     /// <summary>Finds an instruction that runs exactly once before the expression that a consumer ends.</summary>
     public static Instruction StartOf(Instruction consumer, MethodBody body)
     {
