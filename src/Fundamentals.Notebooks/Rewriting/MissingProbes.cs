@@ -1,6 +1,5 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
-using System.Reflection;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -34,9 +33,12 @@ internal sealed class MissingProbes(ImmutableDictionary<string, string> warnings
     }
 
     /// <summary>Takes note of a cell without probes, and of the assemblies that it added.</summary>
-    public MissingProbes After(CSharpCompilation cell, IEnumerable<ISymbol> assemblies)
+    public MissingProbes After(CSharpCompilation cell, IEnumerable<IAssemblySymbol> assemblies)
     {
-        var pending = warnings.SetItems(assemblies.SelectMany(assembly => assembly.GetAttributes()).SelectMany(Read));
+        var pending = warnings.SetItems(
+            from entry in assemblies.SelectMany(ProbeClass.MetadataOf)
+            where entry.Key.StartsWith(KeyPrefix, StringComparison.Ordinal)
+            select KeyValuePair.Create(entry.Key[KeyPrefix.Length..], entry.Value));
         var words = pending.IsEmpty ? [] : cell.SyntaxTrees[^1].GetRoot().DescendantTokens();
         foreach (var word in words.Select(token => token.ValueText))
         {
@@ -47,13 +49,6 @@ internal sealed class MissingProbes(ImmutableDictionary<string, string> warnings
 
         return new(pending);
     }
-
-    private static IEnumerable<KeyValuePair<string, string>> Read(AttributeData attribute) =>
-        attribute.AttributeClass?.Name == nameof(AssemblyMetadataAttribute)
-        && attribute.ConstructorArguments is [{ Value: string key }, { Value: string text }]
-        && key.StartsWith(KeyPrefix, StringComparison.Ordinal)
-            ? [KeyValuePair.Create(key[KeyPrefix.Length..], text)]
-            : [];
 
     // Top-level statements have finished, but a function can still be called.
     private static bool HasUnprobedFunction(CSharpCompilation cell, SyntaxTree tree, ProbeSet probes)

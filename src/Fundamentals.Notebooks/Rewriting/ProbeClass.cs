@@ -6,6 +6,8 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// <summary>The constants of the class behind <c>CellProbes</c>, which <see cref="ProbeSet"/> describes.</summary>
 internal sealed class ProbeClass
 {
+    private const string Key = "CellProbes";
+
     private readonly string[] _trackedLabels;
     private readonly string _purpose;
     private readonly string _importedBy;
@@ -42,16 +44,32 @@ internal sealed class ProbeClass
 
     public string? WatchedInterface { get; }
 
-    /// <summary>Reads the class that a submission opts in to; null if it has no such alias.</summary>
-    public static ProbeClass? DeclaredIn(CSharpCompilation compilation)
+    /// <summary>Reads the class that a submission opts in to; null if there is none.</summary>
+    /// <param name="compilation">The submission, which may declare the alias.</param>
+    /// <param name="assemblies">Its new references. One may name the class in its "CellProbes" metadata.</param>
+    public static ProbeClass? DeclaredIn(CSharpCompilation compilation, IEnumerable<IAssemblySymbol> assemblies)
     {
         var tree = compilation.SyntaxTrees[^1];
         var alias = tree.GetCompilationUnitRoot().Usings
-            .FirstOrDefault(directive => directive.Alias?.Name.Identifier.ValueText == "CellProbes");
-        var type = alias is null ? null : compilation.GetSemanticModel(tree).GetDeclaredSymbol(alias)?.Target;
+            .FirstOrDefault(directive => directive.Alias?.Name.Identifier.ValueText == Key);
+        var type = alias is not null
+            ? compilation.GetSemanticModel(tree).GetDeclaredSymbol(alias)?.Target
+            : assemblies.SelectMany(assembly => MetadataOf(assembly).Where(entry => entry.Key == Key)
+                .Select(entry => assembly.GetTypeByMetadataName(entry.Value))).FirstOrDefault();
         return type is null || Constant(type, "Members") is not { } members
             ? null
             : new(type, members, Path.GetFileName(tree.FilePath));
+    }
+
+    /// <summary>Lists the keys and values of an assembly's <c>AssemblyMetadata</c> attributes.</summary>
+    public static IEnumerable<(string Key, string Value)> MetadataOf(IAssemblySymbol assembly)
+    {
+        foreach (var attribute in assembly.GetAttributes())
+        {
+            if (attribute.AttributeClass?.Name == "AssemblyMetadataAttribute"
+                && attribute.ConstructorArguments is [{ Value: string key }, { Value: string value }])
+                yield return (key, value);
+        }
     }
 
     public static string[] Words(string? text) =>

@@ -26,17 +26,19 @@ internal sealed class ProbeScope
     /// <summary>Takes note of a cell that compiled, and of the packages that it added.</summary>
     public void Observe(CSharpCompilation cell, IEnumerable<MetadataReference> packages)
     {
+        var added = cell.DirectiveReferences.Concat(packages)
+            .Select(cell.GetAssemblyOrModuleSymbol).OfType<IAssemblySymbol>()
+            .Where(assembly => _assemblies.Add(assembly.Name)).ToList();
+
         // Importing the same probes again must not forget the words that earlier cells mentioned.
-        if (ProbeSet.DeclaredIn(cell) is { } declared && declared.Target != Probes?.Target)
+        if (ProbeSet.DeclaredIn(cell, Probes is null ? added : []) is { } declared
+            && declared.Target != Probes?.Target)
         {
             Probes = declared;
             foreach (var earlier in MissingProbes.CellsBefore(cell, declared))
                 Trace.TraceWarning(declared.Class.CameTooEarly(earlier));
         }
 
-        var added = cell.DirectiveReferences.Concat(packages)
-            .Select(cell.GetAssemblyOrModuleSymbol).OfType<ISymbol>()
-            .Where(assembly => _assemblies.Add(assembly.Name)).ToList();
         if (Probes is null)
             _missing = _missing.After(cell, added);
         else if (Probes.ProbesEnumerations)

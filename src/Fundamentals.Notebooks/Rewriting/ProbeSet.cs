@@ -7,7 +7,8 @@ namespace Fundamentals.Notebooks.Rewriting;
 
 /// <summary>
 /// The members whose use a library wants to observe. A notebook opts in with <c>using CellProbes = Some.Class;</c>,
-/// which other hosts accept and ignore. <see cref="ProbeWriter"/> then compiles calls to that class into later cells.
+/// which other hosts accept and ignore, or by referencing a library that names such a class.
+/// <see cref="ProbeWriter"/> then compiles calls to that class into later cells.
 /// </summary>
 /// <remarks>
 /// <para>
@@ -72,9 +73,9 @@ internal sealed class ProbeSet
     public bool NeedsAllNames =>
         ProbesNativeCalls || _types.Contains(("any", AllMembers)) || _types.Contains(("read", AllMembers));
 
-    /// <summary>Reads the probes that a submission opts in to; null if it has no such alias.</summary>
-    public static ProbeSet? DeclaredIn(CSharpCompilation compilation) =>
-        ProbeClass.DeclaredIn(compilation) is { } type ? new(type, type.Members, type.OptionalGroups) : null;
+    /// <inheritdoc cref="ProbeClass.DeclaredIn"/>
+    public static ProbeSet? DeclaredIn(CSharpCompilation compilation, IEnumerable<IAssemblySymbol> assemblies) =>
+        ProbeClass.DeclaredIn(compilation, assemblies) is { } type ? new(type, type.Members, type.OptionalGroups) : null;
 
     /// <summary>Gets the probes that apply after the notebook has mentioned a word.</summary>
     public ProbeSet Mentioning(string word) =>

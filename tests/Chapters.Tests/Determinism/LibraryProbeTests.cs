@@ -96,6 +96,16 @@ public sealed class LibraryProbeTests : IDisposable
     }
 
     [Fact]
+    public async Task Run_AfterASetupWithoutTheAlias_HasProbes()
+    {
+        var setup = File.ReadLines(Book.PathOf("setup.csx")).Where(line => !line.Contains("CellProbes"));
+        Assert.Equal("", await _session.TextOfAsync(string.Join('\n', setup)));
+
+        Assert.StartsWith("Warning: Cell 2, line 1: Guid.NewGuid", await _session.TextOfAsync(
+            "var sim = new Simulation(1); sim.At(0.Seconds, () => Guid.NewGuid()); sim.RunFor(1.Seconds);"));
+    }
+
+    [Fact]
     public async Task Load_AssemblyFromBytes_SaysThatItCouldNotBeChecked()
     {
         await StartAsync("System.Reflection.Assembly.Load(\"System.Linq\");");

@@ -43,7 +43,7 @@ public sealed class RewrittenLibraryTests
     private static ProbeSet CourseProbes() => ProbeSet.DeclaredIn(CSharpCompilation.CreateScriptCompilation(
         "Setup",
         ScriptChain.Parse($"using CellProbes = {typeof(SimulationProbes).FullName};", "setup.csx"),
-        [.. FrameworkReferences.All, MetadataReference.CreateFromFile(typeof(SimulationProbes).Assembly.Location)]))!;
+        [.. FrameworkReferences.All, MetadataReference.CreateFromFile(typeof(SimulationProbes).Assembly.Location)]), [])!;
 
     private static IEnumerable<Type> TypesOf(Assembly assembly)
     {
