@@ -121,13 +121,13 @@ public static class SimulationProbes
     /// <summary>Wraps a method group so that each call is checked, wherever the delegate was created.</summary>
     /// <param name="method">The method group.</param>
     /// <param name="wrap">Creates a delegate that calls the method and its probes.</param>
-    /// <returns>One wrapper per object and method, so that <c>-=</c> and collections can find it again.</returns>
+    /// <returns>The same wrapper for equal delegates, so that <c>-=</c> and collections can find it again.</returns>
     public static T Deferred<T>(T method, Func<T, T> wrap)
         where T : Delegate
     {
         ArgumentNullException.ThrowIfNull(method);
         ArgumentNullException.ThrowIfNull(wrap);
-        return method.Target is null ? wrap(method) : (T)MethodGroups.InCells.FirstWrapper(method, () => wrap(method));
+        return (T)MethodGroups.InCells.FirstWrapper(method, () => wrap(method));
     }
 
     /// <summary>Makes an exception in a task that simulated code discards fail the run.</summary>

@@ -166,6 +166,9 @@ internal static class EverydayCode
             byte face = seeded.Next(2) switch { 0 => 1, _ => 2 };
             _ = ann.Delay(hour) is { IsCompleted: true };
             _ = (ParseAs<double>("1.5"), ParseAs<DateTime>("2030-03-04"));
+            Action<int> pause = Thread.Sleep;
+            pause -= Thread.Sleep;
+            pause?.Invoke(0);
             bool HasMany() { foreach (var item in stock) { if (item.Value > 1) return true; } return false; }
             var doubled = new Dictionary<string, int>();
             foreach (var item in stock) doubled[item.Key] = 2 * item.Value;
