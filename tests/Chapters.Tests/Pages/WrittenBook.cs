@@ -67,7 +67,9 @@ public sealed class WrittenBook : IAsyncLifetime
         if (Given is not null)
             return (0, "", "");
         using var run = new ProgramRun("dotnet", [Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll"), "run", .. Sweep.IsWhole ? (string[])[] : ["--no-execute"], "--output", Folder], Book.Root);
-        return await run.EndAsync();
+
+        // Only a guard against hanging: executing every notebook competes with the other tests for two cores.
+        return await run.EndAsync(within: TimeSpan.FromHours(1));
     }
 
     private async Task<OpenPage> LaunchAsync()
