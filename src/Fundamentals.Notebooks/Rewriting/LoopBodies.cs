@@ -11,23 +11,31 @@ internal static class LoopBodies
     /// <param name="forgetsOrder">Tells whether the order in which a collection was filled can't matter later.</param>
     public static bool IgnoresOrder(IForEachLoopOperation loop, Func<IOperation?, bool> forgetsOrder)
     {
-        return IsCommutative(loop.Body) && !HasSideEffects(loop.Body) && !ReadsWhatItChanges(loop);
+        var code = loop.Body.DescendantsAndSelf().ToList();
+        var updates = code.Select(Accumulator.Of).OfType<Accumulator>()
+            .Where(update => !IsElement(update.Target, loop));
+        return IsCommutative(loop.Body) && !HasSideEffects(loop.Body) && Accumulator.Commute([.. updates], code)
+            && ExitsOneWay(code) && !ReadsSizeThatItChanges(code);
 
         bool IsCommutative(IOperation? statement) => statement switch
         {
-            null or IVariableDeclarationGroupOperation or IIncrementOrDecrementOperation => true,
-            IReturnOperation { Kind: OperationKind.Return } found => IsConstant(found.ReturnedValue),
-            IBranchOperation branch => branch.BranchKind == BranchKind.Continue || OnlySetsFlags(loop.Body),
+            null or IVariableDeclarationGroupOperation or IIncrementOrDecrementOperation or IBranchOperation => true,
+            IReturnOperation { Kind: OperationKind.Return } found =>
+                found.ReturnedValue?.ConstantValue.HasValue == true,
             IBlockOperation block => block.Operations.All(IsCommutative),
             IExpressionStatementOperation expression => IsCommutative(expression.Operation),
             IConditionalOperation choice => IsCommutative(choice.WhenTrue) && IsCommutative(choice.WhenFalse),
             IForEachLoopOperation inner => IsCommutative(inner.Body),
-            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Property.IsIndexer: true } entry } =>
-                forgetsOrder(entry.Instance),
-            IAssignmentOperation assignment => Accumulates(assignment) || IsElement(assignment.Target, loop),
+            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Arguments: [var key] } entry } set =>
+                forgetsOrder(entry.Instance)
+                && (IsOwnKey(key, loop) || Accumulator.Of(set) is not null || Counts(set, entry)),
+            IAssignmentOperation assignment =>
+                Accumulator.Of(assignment) is not null || IsElement(assignment.Target, loop),
             IInvocationOperation { TargetMethod: var method } call
                 when ProbeEnumerations.IsCollection(method.ContainingType) =>
-                method.Name is "Remove" or "TryRemove" or "TryUpdate" || forgetsOrder(call.Instance),
+                method.Name is "Remove" or "TryRemove" or "TryUpdate"
+                || (forgetsOrder(call.Instance) && (method.Name is "Add" or "AddRange" or "UnionWith"
+                    || (call.Arguments is [var key, ..] && IsOwnKey(key, loop)))),
             _ => false,
         };
     }
@@ -46,14 +54,16 @@ internal static class LoopBodies
             || method.Name is "GetUtcNow" or "GetTimestamp" or "Equals" or "ToString"
                 or ['I', 's', >= 'A' and <= 'Z', ..];
 
-    private static bool Accumulates(IAssignmentOperation assignment) => assignment switch
-    {
-        ICompoundAssignmentOperation => assignment.Type?.IsValueType == true,
-        { Value: IInvocationOperation { TargetMethod.Name: "Max" or "Min" } } => true,
-        { Value: IBinaryOperation { OperatorKind: BinaryOperatorKind.Add, Type.IsValueType: true } sum } =>
-            IsSame(sum.LeftOperand, assignment.Target),
-        _ => assignment.Value.ConstantValue.Value is bool,
-    };
+    // Two elements may share any other key, and then the first or the last one wins.
+    private static bool IsOwnKey(IArgumentOperation key, IForEachLoopOperation loop) =>
+        (key.Value is IPropertyReferenceOperation { Property.Name: "Key" } pair ? pair.Instance : key.Value)
+            is ILocalReferenceOperation { Local: var local }
+        && SymbolEqualityComparer.Default.Equals(local, loop.Locals.FirstOrDefault());
+
+    // As in `counts[x] = counts.GetValueOrDefault(x) + 1`.
+    private static bool Counts(IAssignmentOperation set, IPropertyReferenceOperation entry) =>
+        set.Value is IBinaryOperation { OperatorKind: BinaryOperatorKind.Add, Type.IsValueType: true } sum
+        && sum.LeftOperand.Descendants().Any(read => Accumulator.IsSame(read, entry.Instance));
 
     private static bool IsElement(IOperation target, IForEachLoopOperation loop) =>
         target is IMemberReferenceOperation member
@@ -61,30 +71,23 @@ internal static class LoopBodies
             ? loop.Locals.Contains(local, SymbolEqualityComparer.Default)
             : member.Instance is { } owner && IsElement(owner, loop));
 
-    // As in `found = true; break;`.
-    private static bool OnlySetsFlags(IOperation body) => body.Descendants().OfType<IExpressionStatementOperation>()
-        .All(statement => statement.Operation is ISimpleAssignmentOperation { Value.ConstantValue.Value: bool });
-
-    // As in `owner[key] = i; i++;`, or `if (map.Count > limit) map.Remove(key)`.
-    private static bool ReadsWhatItChanges(IForEachLoopOperation loop)
+    // Order decides which exit comes first and how much runs before it, except in `if (…) { found = true; break; }`.
+    private static bool ExitsOneWay(List<IOperation> code)
     {
-        var operations = loop.Body.Descendants().ToList();
-        var counters = operations.Select(operation => operation switch
-        {
-            IIncrementOrDecrementOperation step => step.Target,
-            ICompoundAssignmentOperation sum => sum.Target,
-            _ => null,
-        }).OfType<IOperation>().ToList();
-        var resized = operations.OfType<IInvocationOperation>()
-            .Where(call => call.TargetMethod.Name is "Add" or "TryAdd" or "Remove" or "TryRemove")
-            .Select(call => call.Instance);
-        return operations.Except(counters).Any(read => counters.Exists(counter => IsSame(read, counter)))
-            || operations.OfType<IPropertyReferenceOperation>()
-                .Any(size => size.Property.Name == "Count" && resized.Any(owner => IsSame(owner, size.Instance)));
+        var exits = code.FindAll(operation => operation
+            is IReturnOperation { IsImplicit: false } or IBranchOperation { BranchKind: not BranchKind.Continue });
+        return exits.TrueForAll(exit => Accumulator.IsSame(exit, exits[0])
+            && code.OfType<IExpressionStatementOperation>().All(statement => statement.Parent == exit.Parent
+                && statement.Operation is ISimpleAssignmentOperation { Value.ConstantValue.Value: bool }));
     }
 
-    private static bool IsSame(IOperation? left, IOperation? right) =>
-        left is { IsImplicit: false } && right is not null && left.Syntax.IsEquivalentTo(right.Syntax, topLevel: false);
-
-    private static bool IsConstant(IOperation? value) => value?.ConstantValue.HasValue == true;
+    // As in `if (map.Count > limit) map.Remove(key)`.
+    private static bool ReadsSizeThatItChanges(List<IOperation> code)
+    {
+        var resized = code.OfType<IInvocationOperation>()
+            .Where(call => call.TargetMethod.Name is "Add" or "TryAdd" or "Remove" or "TryRemove")
+            .Select(call => call.Instance);
+        return code.OfType<IPropertyReferenceOperation>().Any(size =>
+            size.Property.Name == "Count" && resized.Any(owner => Accumulator.IsSame(owner, size.Instance)));
+    }
 }

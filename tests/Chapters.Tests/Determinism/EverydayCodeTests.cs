@@ -22,6 +22,33 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
     }
 
     [Fact]
+    public async Task Run_LoopOverAHashOrderedCollection_WarnsOnlyIfItsStepsDoNotCommute()
+    {
+        static string Loop(string body) => "bool Scan() { var (n, flag) = (0, false); "
+            + "var (map, byName) = (new SortedList<int, int>(), new SortedList<string, int>()); "
+            + $"foreach (var (name, count) in stock) {{ {body} }} return flag; }} Scan();";
+        string[] commuting =
+        [
+            "n += count; n--;", "n = n ^ count;", "n = Math.Max(count, n);", "if (count > n) n = count;",
+            "if (count > 1) { flag = true; break; }", "if (count > 1) return true; if (count < 0) return true;",
+            "map[count] = map.GetValueOrDefault(count) + 1;", "map[count] = 0;", "map.Add(count, name.Length);",
+            "byName[name] = count;",
+        ];
+        string[] ordered =
+        [
+            "n *= 31; n += count;", "n <<= 1; n |= count;", "n = Math.Max(0, count);", "n = Math.Max(n, n + count);",
+            "if (count > n) { n = count; map[count] = 0; }", "if (count > 1) flag = true; else flag = false;",
+            "if (!flag) { flag = true; n += count; }", "if (count > 1) return true; if (count > 0) return false;",
+            "n += count; if (count > 1) return true;", "if (count < 2) flag = true; if (count > 1) break;",
+            "map[name.Length] = count;", "map.TryAdd(name.Length, count);",
+            "if (count > 1) map[0] = 1; else map[0] = 2;",
+        ];
+
+        Assert.Equal("", await RunAsync(EverydayCode.CellOf(commuting.Select(body => ("", Loop(body))))));
+        await AssertWarnsOfAsync([.. ordered.Select(body => ("the order of this ConcurrentDictionary", Loop(body)))]);
+    }
+
+    [Fact]
     public async Task Run_ManySimulations_WarnsOncePerExecutionOfTheCell()
     {
         const string Sweep = "for (var i = 0; i < 3; i++) Simulate(async (_, _) => Stamp());";
