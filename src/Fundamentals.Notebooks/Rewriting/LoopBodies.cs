@@ -15,7 +15,7 @@ internal static class LoopBodies
         var updates = code.Select(Accumulator.Of).OfType<Accumulator>()
             .Where(update => !IsElement(update.Target, loop));
         return IsCommutative(loop.Body) && !HasSideEffects(loop.Body) && Accumulator.Commute([.. updates], code)
-            && ExitsOneWay(code) && !ReadsSizeThatItChanges(code);
+            && ExitsOneWay(code) && CollectionUpdates.Commute(code, loop);
 
         bool IsCommutative(IOperation? statement) => statement switch
         {
@@ -26,16 +26,17 @@ internal static class LoopBodies
             IExpressionStatementOperation expression => IsCommutative(expression.Operation),
             IConditionalOperation choice => IsCommutative(choice.WhenTrue) && IsCommutative(choice.WhenFalse),
             IForEachLoopOperation inner => IsCommutative(inner.Body),
-            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Arguments: [var key] } entry } set =>
+            ISimpleAssignmentOperation { Target: IPropertyReferenceOperation { Arguments: [_] } entry } set =>
                 forgetsOrder(entry.Instance)
-                && (IsOwnKey(key, loop) || Accumulator.Of(set) is not null || Counts(set, entry)),
+                && (CollectionUpdates.HasOwnKey(entry, loop) || Accumulator.Of(set) is not null
+                    || CollectionUpdates.Counts(set)),
             IAssignmentOperation assignment =>
                 Accumulator.Of(assignment) is not null || IsElement(assignment.Target, loop),
             IInvocationOperation { TargetMethod: var method } call
                 when ProbeEnumerations.IsCollection(method.ContainingType) =>
                 method.Name is "Remove" or "TryRemove" or "TryUpdate"
                 || (forgetsOrder(call.Instance) && (method.Name is "Add" or "AddRange" or "UnionWith"
-                    || (call.Arguments is [var key, ..] && IsOwnKey(key, loop)))),
+                    || CollectionUpdates.HasOwnKey(call, loop))),
             _ => false,
         };
     }
@@ -54,17 +55,6 @@ internal static class LoopBodies
             || method.Name is "GetUtcNow" or "GetTimestamp" or "Equals" or "ToString"
                 or ['I', 's', >= 'A' and <= 'Z', ..];
 
-    // Two elements may share any other key, and then the first or the last one wins.
-    private static bool IsOwnKey(IArgumentOperation key, IForEachLoopOperation loop) =>
-        (key.Value is IPropertyReferenceOperation { Property.Name: "Key" } pair ? pair.Instance : key.Value)
-            is ILocalReferenceOperation { Local: var local }
-        && SymbolEqualityComparer.Default.Equals(local, loop.Locals.FirstOrDefault());
-
-    // As in `counts[x] = counts.GetValueOrDefault(x) + 1`.
-    private static bool Counts(IAssignmentOperation set, IPropertyReferenceOperation entry) =>
-        set.Value is IBinaryOperation { OperatorKind: BinaryOperatorKind.Add, Type.IsValueType: true } sum
-        && sum.LeftOperand.Descendants().Any(read => Accumulator.IsSame(read, entry.Instance));
-
     private static bool IsElement(IOperation target, IForEachLoopOperation loop) =>
         target is IMemberReferenceOperation member
         && (member.Instance is ILocalReferenceOperation { Local: var local }
@@ -79,15 +69,5 @@ internal static class LoopBodies
         return exits.TrueForAll(exit => Accumulator.IsSame(exit, exits[0])
             && code.OfType<IExpressionStatementOperation>().All(statement => statement.Parent == exit.Parent
                 && statement.Operation is ISimpleAssignmentOperation { Value.ConstantValue.Value: bool }));
-    }
-
-    // As in `if (map.Count > limit) map.Remove(key)`.
-    private static bool ReadsSizeThatItChanges(List<IOperation> code)
-    {
-        var resized = code.OfType<IInvocationOperation>()
-            .Where(call => call.TargetMethod.Name is "Add" or "TryAdd" or "Remove" or "TryRemove")
-            .Select(call => call.Instance);
-        return code.OfType<IPropertyReferenceOperation>().Any(size =>
-            size.Property.Name == "Count" && resized.Any(owner => Accumulator.IsSame(owner, size.Instance)));
     }
 }

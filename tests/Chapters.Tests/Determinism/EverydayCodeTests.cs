@@ -26,13 +26,15 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
     {
         static string Loop(string body) => "bool Scan() { var (n, flag) = (0, false); "
             + "var (map, byName) = (new SortedList<int, int>(), new SortedList<string, int>()); "
+            + "var seen = new SortedSet<int>(); "
             + $"foreach (var (name, count) in stock) {{ {body} }} return flag; }} Scan();";
         string[] commuting =
         [
             "n += count; n--;", "n = n ^ count;", "n = Math.Max(count, n);", "if (count > n) n = count;",
             "if (count > 1) { flag = true; break; }", "if (count > 1) return true; if (count < 0) return true;",
             "map[count] = map.GetValueOrDefault(count) + 1;", "map[count] = 0;", "map.Add(count, name.Length);",
-            "byName[name] = count;",
+            "byName[name] = count;", "if (!byName.ContainsKey(name)) byName.Add(name, count);", "seen.Add(count);",
+            "if (seen.Contains(count)) n++;", "if (count < 0) map[count]++;",
         ];
         string[] ordered =
         [
@@ -41,7 +43,11 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             "if (!flag) { flag = true; n += count; }", "if (count > 1) return true; if (count > 0) return false;",
             "n += count; if (count > 1) return true;", "if (count < 2) flag = true; if (count > 1) break;",
             "map[name.Length] = count;", "map.TryAdd(name.Length, count);",
-            "if (count > 1) map[0] = 1; else map[0] = 2;",
+            "if (count > 1) map[0] = 1; else map[0] = 2;", "if (seen.Add(count)) n += name.Length;",
+            "if (!map.ContainsKey(count)) map.Add(count, name.Length);", "if (seen.Remove(count)) n += name.Length;",
+            "if (seen.Any()) continue; seen.Add(count);", "if (count > 1) seen.Add(0); else seen.Remove(0);",
+            "map[0] = map.GetValueOrDefault(0) * 31 + count;", "map[count] = map.GetValueOrDefault(0) + 1;",
+            "if (byName.Count < 1) byName[name] = count;",
         ];
 
         Assert.Equal("", await RunAsync(EverydayCode.CellOf(commuting.Select(body => ("", Loop(body))))));
