@@ -42,6 +42,9 @@ public static class LibraryProbes
         return value;
     }
 
+    /// <summary>Notes that the construction of a state machine has begun.</summary>
+    public static void Constructing() => NodeConstruction.Begin();
+
     /// <summary>Starts watching an expression that may be a seed.</summary>
     public static int Mark() => Seeds.Mark();
 

@@ -7,27 +7,26 @@ namespace Fundamentals.Integrations;
 /// <summary>Tells whether a state machine's constructor is running, also for a probe in a helper that it calls.</summary>
 internal static class NodeConstruction
 {
-    // A constructor that throws never ends its scope. This bounds the stack walks that follow.
-    private const int MaxMisses = 100;
+    // Only the stack shows when construction is over, and walking it is too slow for every probe.
+    private const int ProbesPerStackWalk = 1000;
 
     [ThreadStatic]
-    private static int Depth;
-
-    [ThreadStatic]
-    private static int Misses;
+    private static int ProbesLeft;
 
     public static bool IsNode(Type? type) => type?.IsAssignableTo(typeof(IStateMachine)) == true;
 
-    public static void Begin() => (Depth, Misses) = (Depth + 1, 0);
+    public static void Begin() => ProbesLeft = ProbesPerStackWalk;
 
-    public static void End() => Depth = Math.Max(Depth - 1, 0);
+    /// <summary>Counts a probe, and cheaply rules out a constructor that has long since returned.</summary>
+    public static bool MayBeRunning() => ProbesLeft > 0 && (--ProbesLeft > 0 || IsOnStack());
 
-    /// <summary>Looks at the stack, because the constructor's arguments are in the scope too, but are inputs.</summary>
-    public static bool IsRunning()
+    public static bool IsRunning() => ProbesLeft > 0 && IsOnStack();
+
+    private static bool IsOnStack()
     {
-        var isRunning = Depth > 0 && Misses < MaxMisses
-            && new StackTrace().GetFrames().Any(frame => IsNode((frame.GetMethod() as ConstructorInfo)?.DeclaringType));
-        Misses = isRunning ? Misses : Math.Min(Misses + 1, MaxMisses);
+        var isRunning = new StackTrace().GetFrames()
+            .Any(frame => IsNode((frame.GetMethod() as ConstructorInfo)?.DeclaringType));
+        ProbesLeft = isRunning ? ProbesPerStackWalk : 0;
         return isRunning;
     }
 }

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Runtime.CompilerServices;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
@@ -8,15 +9,20 @@ internal static class OrderHazards
 {
     private const string Replacement = "Order() or OrderBy(item => item.Key) first, or a sorted collection";
 
-    public static Hazard? Of(object collection)
-    {
-        var name = collection.GetType().Name.Split('`')[0];
-        if (collection.GetType().Namespace == "System.Collections.Frozen")
-            name = collection is IDictionary ? "FrozenDictionary" : "FrozenSet";
-        return Varies(name, collection)
+    private static readonly ConditionalWeakTable<Type, string> Names = [];
+
+    public static Hazard? Of(object collection) =>
+        Names.GetValue(collection.GetType(), NameOf) is var name && Varies(name, collection)
             ? new($"the order of this {name}", "may differ between runs, so the results may too", Replacement)
             : null;
-    }
+
+    // A builder, a subclass and each kind of frozen collection have the order of the type that they belong to.
+    private static string NameOf(Type type) => type switch
+    {
+        { Name: "Builder", DeclaringType: { } built } => NameOf(built),
+        { BaseType: { } parent } when parent != typeof(object) => NameOf(parent),
+        _ => type.Name.Split('`')[0],
+    };
 
     private static bool Varies(string name, object collection) => name switch
     {
@@ -24,7 +30,7 @@ internal static class OrderHazards
         "ConcurrentDictionary" => ((ICollection)collection).Count > 1,
         "Hashtable" => collection is Hashtable { Count: > 1 } table && HasVaryingKey(table.Keys),
         "HybridDictionary" or "StringDictionary" => ((IEnumerable)collection).Cast<object>().Skip(1).Any(),
-        "ImmutableHashSet" => HasBuiltInComparer(collection) && HasVaryingKey((ICollection)collection),
+        "ImmutableHashSet" => HasBuiltInComparer(collection) && HasVaryingKey((IEnumerable)collection),
         "ImmutableDictionary" => HasBuiltInComparer(collection) && collection is IDictionary { Count: > 1 } dictionary
             && HasVaryingKey(dictionary.Keys),
         "FrozenSet" => HasVaryingKey((ICollection)collection),
@@ -36,6 +42,7 @@ internal static class OrderHazards
         collection.GetType().GetProperty("KeyComparer")?.GetValue(collection) is { } comparer
         && HashHazards.IsBuiltIn(comparer);
 
-    private static bool HasVaryingKey(ICollection keys) =>
-        keys.Count > 1 && keys.OfType<object>().Take(2).Any(key => HashHazards.Of(key.GetType()) is not null);
+    private static bool HasVaryingKey(IEnumerable keys) =>
+        keys.Cast<object?>().Take(2).ToList() is [_, _] sample
+        && sample.Exists(key => key is not null && HashHazards.Of(key.GetType()) is not null);
 }

@@ -18,7 +18,8 @@ internal readonly struct ProbeSite(string place, Type? constructing, bool isLibr
     public bool IsObserved => IsThreadObserved || NodeConstruction.IsNode(constructing);
 
     /// <summary>Gets a value indicating the same for a probe that isn't in a constructor.</summary>
-    public static bool IsThreadObserved => Simulation.Current is not null || Seeds.IsWatching || LoopThread.HasEscaped;
+    public static bool IsThreadObserved =>
+        Simulation.Current is not null || Seeds.IsWatching || LoopThread.HasEscaped || NodeConstruction.MayBeRunning();
 
     public bool IsLibrary => isLibrary;
 

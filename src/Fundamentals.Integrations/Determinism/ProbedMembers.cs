@@ -332,7 +332,12 @@ internal static class ProbedMembers
 
         """;
 
+    // A helper that takes one of the interfaces may be compiled before the notebook mentions such a collection.
     private const string Collections = """
+        when IEnumerable ICollection IReadOnlyCollection IDictionary IReadOnlyDictionary ISet IReadOnlySet
+        calls enumerate
+        when IImmutableSet IImmutableDictionary
+        calls enumerate
         when ConcurrentDictionary Hashtable HybridDictionary StringDictionary
         calls enumerate
         unordered System.Collections.Specialized.HybridDictionary GetEnumerator
@@ -343,6 +348,7 @@ internal static class ProbedMembers
         calls enumerate
         unordered System.Collections.Immutable.ImmutableHashSet GetEnumerator
         unordered System.Collections.Immutable.ImmutableDictionary GetEnumerator
+        unordered System.Collections.Immutable.Builder GetEnumerator
         when FrozenSet FrozenDictionary ToFrozenSet ToFrozenDictionary
         calls enumerate
         unordered System.Collections.Frozen.FrozenSet GetEnumerator

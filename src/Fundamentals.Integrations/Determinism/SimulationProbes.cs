@@ -83,18 +83,12 @@ public static class SimulationProbes
         return value;
     }
 
-    /// <summary>Starts watching the creation of a state machine, which <see cref="Constructed"/> ends.</summary>
-    public static int Constructing()
+    /// <summary>Notes that the construction of a state machine has begun.</summary>
+    /// <returns>False, so that the field that it initializes doesn't make a struct differ from its default.</returns>
+    public static bool Constructing()
     {
         NodeConstruction.Begin();
-        return Seeds.Mark();
-    }
-
-    /// <summary>Returns a state machine whose creation was watched.</summary>
-    public static T Constructed<T>(int mark, T node)
-    {
-        NodeConstruction.End();
-        return Derived(mark, node);
+        return false;
     }
 
     /// <summary>

@@ -70,6 +70,17 @@ internal sealed class ProbeCalls(string target, Lazy<SemanticModel> model)
             Wrap(enclosing, $"({code} is var _?", ":throw null!)");
     }
 
+    /// <summary>Runs Boolean code in a new first field initializer, which precedes a type's constructors.</summary>
+    public void BeforeConstructors(TypeDeclarationSyntax type, string code)
+    {
+        // The position keeps the names in the parts of a partial type distinct.
+        var field = $"readonly bool __constructing{type.SpanStart}={code};";
+        if (type.OpenBraceToken is { RawKind: not 0, Span.End: var body })
+            _edits.Insert(body, field);
+        else
+            _edits.Insert(type.SemicolonToken.SpanStart, $"{{{field}}}");
+    }
+
     /// <summary>Gives a type to a method group or target-typed expression, so a generic probe can infer it.</summary>
     public void Cast(SyntaxNode value, string type) => Wrap(value, $"({type})(", ")");
 

@@ -37,7 +37,9 @@ internal sealed class ProbeEnumerations(
         var mayBeListed = value.Type is { TypeKind: TypeKind.Interface, ContainingNamespace.Name: var space }
             && space is "Collections" or "Generic" or "Immutable"
             && (value as IInvocationOperation)?.TargetMethod.ContainingNamespace?.Name != "Linq";
-        if (!(isListed || mayBeListed) || !CanBeWrapped(value))
+        var isGeneric = value.Type is ITypeParameterSymbol { AllowsRefLikeType: false } parameter
+            && parameter.ConstraintTypes.Any(IsSequence);
+        if (!(isListed || mayBeListed || isGeneric) || !CanBeWrapped(value))
             return;
         _followed.Clear();
         if (Follow(ProbedUse.ThroughConditionalAccess(value), isCopy: false) is not Order.Ignored and var order)
@@ -56,11 +58,11 @@ internal sealed class ProbeEnumerations(
         IConversionOperation or ITranslatedQueryOperation or IConditionalAccessOperation or ICoalesceOperation
             or IConditionalOperation { Type: not null } or ISwitchExpressionArmOperation or ISwitchExpressionOperation =>
             Follow(value.Parent, isCopy),
-        IPropertyReferenceOperation { Property.Name: "Keys" or "Values" } part => Follow(part, isCopy: true),
+        IPropertyReferenceOperation { Property.Name: "Keys" or "Values" or "Items" } part => Follow(part, isCopy: true),
         IPropertyReferenceOperation { Property.IsIndexer: true } or IArrayElementReferenceOperation when isCopy =>
             IsKeyed(value.Type) ? Order.Ignored : Order.Used,
         IPropertyReferenceOperation => Order.Ignored,
-        IForEachLoopOperation loop => LoopBodies.IgnoresOrder(loop, ForgetsOrder) ? Order.Ignored : Order.Used,
+        IForEachLoopOperation => Order.Used,
         IInvocationOperation call => FollowCall(call, isCopy, argument: null),
         IArgumentOperation { Parent: IInvocationOperation call } argument => FollowCall(call, isCopy, argument),
         IArgumentOperation { Parent: IObjectCreationOperation copy } when IsCollection(copy.Type) =>
@@ -79,27 +81,35 @@ internal sealed class ProbeEnumerations(
             return Order.Used;
         if (!IsCollection(owner) && owner.ContainingNamespace?.Name != "Linq")
             return isCopy || IsEnumeratedUnseen(argument) ? Order.Used : Order.Ignored;
+        var isSource = argument is null || IsSequence(argument.Parameter?.OriginalDefinition.Type);
         return call.TargetMethod.Name switch
         {
-            "First" or "FirstOrDefault" or "Last" or "LastOrDefault" or "ElementAt" or "ElementAtOrDefault" or "Take"
-                or "TakeWhile" or "TakeLast" or "Skip" or "SkipWhile" or "SkipLast" or "Aggregate" or "Zip" or "Chunk"
-                or "Index" or "IndexOf" or "SequenceEqual" or "GetEnumerator" or "ForEach" or "Dequeue" or "Pop" =>
-                Order.Used,
-            "AddRange" or "CopyTo" or "UnionWith" => IsSortedLater(call.Instance) ? Order.Ignored : Order.Used,
-            _ when owner.Name == nameof(Enumerable) && call.Arguments.Any(HasSideEffects) => Order.Used,
-            var name when IgnoresOrder(name) || HasNoTies(call) => Order.Ignored,
+            _ when !isSource => isCopy ? Order.Used : Order.Ignored,
+            "GetEnumerator" or "CopyTo" => Order.Used,
+            "Add" or "TryAdd" or "Remove" or "Clear" or "ContainsKey" or "TryGetValue" or "GetValueOrDefault" =>
+                IsImmutable(call.Type) && isCopy ? Order.Used : Order.Ignored,
 
-            // A lookup or update, such as GetOrAdd or an immutable set's Add, makes no copy in this order.
-            _ when argument?.Parameter?.OriginalDefinition.Type is not { Name: nameof(System.Collections.IEnumerable) }
-                && (!IsSequence(call.TargetMethod.OriginalDefinition.ReturnType) || IsImmutable(call.Type)) =>
-                Order.Ignored,
-            _ when !IsSequence(call.TargetMethod.OriginalDefinition.ReturnType) => Order.Used,
-            _ => KeepsOrder(call.Type) ? Follow(call, isCopy: true) : Order.Ignored,
+            // The collection's own lookups and updates, such as GetOrAdd.
+            not ['T', 'o', ..] when argument is null && !isCopy => Order.Ignored,
+            "Sum" or "Average" when RoundsByOrder(call.Type) => Order.Used,
+            _ when !call.Arguments.All(OrderFreeArguments.Include) => Order.Used,
+            var name when IgnoresOrder(name) || HasNoTies(call) => Order.Ignored,
+            var name when PassesOrderOn(name) => KeepsOrder(call.Type) ? Follow(call, isCopy: true) : Order.Ignored,
+            _ => Order.Used,
         };
     }
 
-    private static bool HasSideEffects(IArgumentOperation argument) =>
-        argument.Value is IDelegateCreationOperation && LoopBodies.HasSideEffects(argument);
+    // The source's order decides only the order of the result, not its elements.
+    private static bool PassesOrderOn(string method) => method
+        is "Select" or "SelectMany" or "Where" or "Cast" or "OfType" or "Distinct" or "Concat" or "Union" or "Except"
+        or "Intersect" or "Append" or "Prepend" or "Reverse" or "DefaultIfEmpty" or "CountBy" or "AsEnumerable"
+        or "OrderBy" or "OrderByDescending" or "ThenBy" or "ThenByDescending" or "ToArray" or "ToList" or "ToHashSet"
+        or "ToDictionary" or "ToImmutableArray" or "ToImmutableList" or "ToImmutableHashSet" or "ToImmutableDictionary"
+        or "ToFrozenSet" or "ToFrozenDictionary" or "ToBuilder" or "ToImmutable";
+
+    private static bool RoundsByOrder(ITypeSymbol? sum) =>
+        (sum is INamedTypeSymbol { TypeArguments: [var nullable] } ? nullable : sum)?.SpecialType
+            is SpecialType.System_Double or SpecialType.System_Single;
 
     // Sorting is stable, so elements with equal sort keys keep their order. A dictionary's keys are distinct.
     private static bool HasNoTies(IInvocationOperation call) =>
@@ -109,8 +119,11 @@ internal sealed class ProbeEnumerations(
 
     private static bool IsUnique(IOperation? key) => key is IInvocationOperation { TargetMethod.Name: "ToString" } text
         ? IsUnique(text.Instance)
-        : key is IParameterReferenceOperation
-            or IPropertyReferenceOperation { Property.Name: "Key", Instance: IParameterReferenceOperation };
+        : key is IParameterReferenceOperation || key is IPropertyReferenceOperation
+        {
+            Property: { Name: "Key", ContainingType.Name: "KeyValuePair" or "DictionaryEntry" },
+            Instance: IParameterReferenceOperation,
+        };
 
     // A cell that was compiled with these probes reports its own enumerations, but other code does not.
     private bool IsEnumeratedUnseen(IArgumentOperation? argument) =>
@@ -124,10 +137,11 @@ internal sealed class ProbeEnumerations(
     private bool KeepsOrder(ITypeSymbol? copy) =>
         !probes.IsUnordered(copy) && copy?.Name.Contains("Sorted", StringComparison.Ordinal) != true;
 
-    private static bool IsImmutable(ITypeSymbol? type) => type?.Name is "IImmutableSet" or "IImmutableDictionary";
+    private static bool IsImmutable(ITypeSymbol? type) =>
+        type?.Name.Contains("Immutable", StringComparison.Ordinal) == true;
 
     private static bool IsKeyed(ITypeSymbol? type) =>
-        type?.Name is { } name && (name.EndsWith("Dictionary", StringComparison.Ordinal) || name == "ILookup");
+        type?.Name.EndsWith("Dictionary", StringComparison.Ordinal) == true;
 
     private static bool IsSequence(ITypeSymbol? type) => type is { SpecialType: not SpecialType.System_String }
         && type.AllInterfaces.Prepend(type).Any(contract => contract.Name == nameof(System.Collections.IEnumerable));
@@ -135,26 +149,18 @@ internal sealed class ProbeEnumerations(
     private Order FollowVariable(ISymbol variable, IOperation scope)
     {
         var uses = UsesOf(variable, scope).ToList();
-        return !_followed.Add(variable) || uses.Exists(IsSort)
+        return !_followed.Add(variable) || (uses is [var first, ..] && IsSortedInPlace(first))
             ? Order.Ignored
             : uses.Select(use => Follow(use, isCopy: true)).DefaultIfEmpty().Max();
     }
 
-    // A plain dictionary or set enumerates in the order of insertion, so it's a copy. Later cells may read a field.
-    private bool ForgetsOrder(IOperation? collection) => collection is not null
-        && (!KeepsOrder(collection.Type) || IsSortedLater(collection)
-            || ((IsKeyed(collection.Type) || collection.Type?.Name.EndsWith("Set", StringComparison.Ordinal) == true)
-                && model.GetSymbolInfo(collection.Syntax).Symbol is ILocalSymbol variable
-                && FollowVariable(variable, collection) == Order.Ignored));
-
-    private bool IsSortedLater(IOperation? list) =>
-        list is not null && model.GetSymbolInfo(list.Syntax).Symbol is { } variable
-        && UsesOf(variable, list).Any(IsSort);
-
-    private bool IsSort(IOperation use) =>
-        use.Syntax.Parent?.FirstAncestorOrSelf<InvocationExpressionSyntax>() is { } syntax
-        && model.GetOperation(syntax) is IInvocationOperation call
-        && (call.TargetMethod.Name is "Sort" or "Order" or "OrderDescending" || HasNoTies(call));
+    // A sort in a nested block or under an `if` may not run.
+    private bool IsSortedInPlace(IOperation list) =>
+        list.Parent is IInvocationOperation { TargetMethod.Name: "Sort", Arguments.Length: < 2 } call
+        && call.Arguments.All(OrderFreeArguments.Include)
+        && list.Syntax.FirstAncestorOrSelf<StatementSyntax>()?.Parent is BlockSyntax block
+        && model.GetSymbolInfo(list.Syntax).Symbol is ILocalSymbol { DeclaringSyntaxReferences: [var declaration] }
+        && block.Span.Contains(declaration.Span);
 
     private IEnumerable<IOperation> UsesOf(ISymbol variable, IOperation scope) => scope.Syntax.SyntaxTree.GetRoot()
         .DescendantNodes().OfType<IdentifierNameSyntax>()

@@ -13,24 +13,14 @@ internal sealed record ProbeHistory
     /// <summary>Gets the names of the <c>using</c> aliases, which may stand for a listed type.</summary>
     public ImmutableHashSet<string> Aliases { get; private init; } = [];
 
-    /// <summary>Gets the names of the types that have a base type, and of constrained type parameters.</summary>
-    public ImmutableHashSet<string> DerivedTypes { get; private init; } = [];
-
     /// <summary>Gets a value indicating whether a cell has named a type whose constructor is listed.</summary>
     public bool NamesConstructor { get; private init; }
-
-    /// <summary>Gets a value indicating whether any cell has a probe.</summary>
-    public bool HasProbes { get; init; }
 
     public ProbeHistory Including(SyntaxNode cell, ProbeSet probes) =>
         cell.DescendantNodes().Aggregate(this, (history, node) => node switch
         {
             UsingDirectiveSyntax { Alias.Name.Identifier.ValueText: var alias } =>
                 history with { Aliases = history.Aliases.Add(alias) },
-            TypeDeclarationSyntax { BaseList: not null, Identifier.ValueText: var type } =>
-                history with { DerivedTypes = history.DerivedTypes.Add(type) },
-            TypeParameterConstraintClauseSyntax { Name.Identifier.ValueText: var type } =>
-                history with { DerivedTypes = history.DerivedTypes.Add(type) },
             SimpleNameSyntax { Parent: not MemberAccessExpressionSyntax } name
                 when probes.IsConstructor(name.Identifier.ValueText) => history with { NamesConstructor = true },
             _ => history,

@@ -59,9 +59,7 @@ internal sealed class ProbeScope
             probes = probes.WithAllGroups();
         _history = _history.Including(root, probes);
         var complete = new ProbeWriter(probes, model, _history);
-        var edits = complete.Write(root);
-        _history = _history with { HasProbes = _history.HasProbes || complete.Sites.Any() };
-        yield return edits;
+        yield return complete.Write(root);
 
         // Fewer probes can't fix an error in the cell itself.
         if (!model.Value.GetDiagnostics().Any(diagnostic => diagnostic.Severity == DiagnosticSeverity.Error))

@@ -113,7 +113,8 @@ internal sealed class ProbeSet
     public bool IsWatched(ITypeSymbol? type) =>
         type is INamedTypeSymbol && _types[("read", AllMembers)].Contains(NameOf(type), StringComparer.Ordinal);
 
-    public bool IsUnordered(ITypeSymbol? type) => type is INamedTypeSymbol && IsUnordered(NameOf(type));
+    public bool IsUnordered(ITypeSymbol? type) =>
+        type is INamedTypeSymbol && (IsUnordered(NameOf(type)) || IsUnordered(type.BaseType));
 
     public bool IsUnordered(string type) => LabelOf("unordered", type, "GetEnumerator") is not null;
 

@@ -7,8 +7,8 @@ namespace Fundamentals.Notebooks.Rewriting;
 /// <summary>Finds the code in one cell that a <see cref="ProbeSet"/> wants to observe, and wraps it in probes.</summary>
 /// <remarks>
 /// Listed members go through <c>Used</c> and <c>Argument</c>, method groups through <c>Deferred</c>, integers computed
-/// from any of these through <c>Derived</c>, new objects of the <c>WatchedInterface</c> through <c>Constructed</c>,
-/// and the task in <c>_ = task</c> through <c>Discarded</c>. Each returns its value.
+/// from any of these through <c>Derived</c>, and the task in <c>_ = task</c> through <c>Discarded</c>. Each returns its
+/// value. A type that implements the <c>WatchedInterface</c> calls <c>Constructing</c> before its constructors run.
 /// </remarks>
 internal sealed class ProbeWriter
 {
@@ -35,7 +35,9 @@ internal sealed class ProbeWriter
         _placement.Finish();
         if (_probes.ProbesEnumerations)
             ProbeEnumerations(root);
-        new ProbeMarks(_probes, _calls, _model, _history).Write(root);
+        new ProbeMarks(_probes, _calls, _model).Write(root);
+        foreach (var type in root.DescendantNodes().OfType<TypeDeclarationSyntax>().Where(IsWatched))
+            _calls.BeforeConstructors(type, $"{_probes.Target}.Constructing()");
         return _calls.IsEmpty ? new TextEdits() : _calls.ToEdits(root);
     }
 
@@ -75,6 +77,12 @@ internal sealed class ProbeWriter
                 enumerations.Visit(value);
         }
     }
+
+    // An interface has no constructor, and a struct can have an initializer only if it declares one.
+    private bool IsWatched(TypeDeclarationSyntax declaration) => declaration.BaseList is not null
+        && _model.Value.GetDeclaredSymbol(declaration) is INamedTypeSymbol type
+        && (type.TypeKind == TypeKind.Class || type.InstanceConstructors.Any(one => !one.IsImplicitlyDeclared))
+        && type.AllInterfaces.Any(contract => contract.Name == _probes.Class.WatchedInterface);
 
     private bool MayConstruct(TypeSyntax type) => _probes.NeedsAllNames || type.DescendantTokens().Any(token =>
         _probes.IsConstructor(token.ValueText) || _history.Aliases.Contains(token.ValueText));

@@ -166,6 +166,8 @@ internal static class CompiledLibrary
             readonly Guid id = Guid.NewGuid();
             public void Receive(INode node, Message message) => node.Reply(message, id);
         }
+        public class Kiosk : Counter<int> { readonly object id = Ids.Next(); }
+        public class Counter<T> : IStateMachine { public void Receive(INode node, Message message) { } }
         public interface IStep { int Run(); }
         public class Pass : IStep { public int Run() => 0; }
         public class Expire : IStep { public int Run() => DateTime.UtcNow.Day; }

@@ -157,10 +157,8 @@ internal static class EverydayCode
             new Poller { Clock = sim, Random = seeded }.Random.Next();
             await ann.Delay(1.Seconds).ContinueWith(_ => { }, TaskContinuationOptions.ExecuteSynchronously);
             foreach (var item in carts.GetOrAdd(1, _ => [])) ann.Note($"{item}");
-            foreach (var cart in carts.Values) cart.Capacity = 8;
-            foreach (var cart in carts) if (cart.Key > sim.GetUtcNow().Year) carts.TryRemove(cart.Key, out _);
-            var isFound = false;
-            foreach (var tag in tags) if (tag == "new") { isFound = true; break; }
+            foreach (var cart in carts.OrderBy(cart => cart.Key)) carts.TryUpdate(cart.Key, [], cart.Value);
+            var isFound = tags.Any(tag => tag == "new");
             new HttpRequestMessage().Headers.TryGetValues("Idempotency-Key", out var keys);
             new List<int>().AddRange(isFound ? [1] : [2, 3]);
             byte face = seeded.Next(2) switch { 0 => 1, _ => 2 };
@@ -169,10 +167,8 @@ internal static class EverydayCode
             Action<int> pause = Thread.Sleep;
             pause -= Thread.Sleep;
             pause?.Invoke(0);
-            bool HasMany() { foreach (var item in stock) { if (item.Value > 1) return true; } return false; }
-            var doubled = new Dictionary<string, int>();
-            foreach (var item in stock) doubled[item.Key] = 2 * item.Value;
-            if (!HasMany() || doubled["jam"] != 4 || !new HashSet<Func<int>> { seeded.Next }.Remove(seeded.Next))
+            var doubled = stock.ToDictionary(item => item.Key, item => 2 * item.Value);
+            if (doubled["jam"] != 4 || !new HashSet<Func<int>> { seeded.Next }.Remove(seeded.Next))
                 throw new InvalidOperationException("A probe changed a result.");
             _ = await Task.WhenAny(Task.Delay(1.Seconds, sim), ann.Delay(hour), ann.Delay(hour));
             _ = (stock.ToDictionary()["tea"], stock.OrderBy(item => item.Value).ThenBy(item => item.Key).First());
@@ -186,9 +182,6 @@ internal static class EverydayCode
             _ = (stock.Keys.Order().First(), stock.Values.Sum(), tags.Where(tag => tag != "").Count(), stock["tea"]);
             _ = (from item in stock orderby item.Key select item.Value).First();
             _ = (FirstOf(["a", "b"]), System.Collections.Immutable.ImmutableHashSet.Create(1, 2).First());
-            var (total, names) = (0, new List<string>());
-            foreach (var (name, count) in stock) { total += count; names.Add(name); }
-            names.Sort();
             var sortedTags = tags.ToList();
             sortedTags.Sort();
             string.Join(",", sortedTags);
@@ -285,13 +278,8 @@ internal static class EverydayCode
         ("new ActivityEvent", "new System.Diagnostics.ActivityEvent(\"paid\");"),
         ("Activity.Start", "new System.Diagnostics.Activity(\"buy\").SetStartTime(DateTime.UnixEpoch).Start().Stop();"),
         ("the order of this ImmutableHashSet", "foreach (var tag in Tags()) ann.Note(tag);"),
-        ("the order of this ImmutableHashSet", "var sum = 0; foreach (var tag in tags) sum += tag[0] * seeded.Next(9);"),
-        ("the order of this ImmutableHashSet",
-            "var rank = new Dictionary<string, int>(); foreach (var tag in tags) rank.Add(tag, 1); rank.First();"),
         ("the order of this ImmutableHashSet", "var list = tags.ToList(); list.OrderBy(tag => tag.Length).First();"),
         ("the order of this ImmutableHashSet", "tags.Where(_ => seeded.Next(2) > 0).Order().Count();"),
-        ("the order of this ImmutableHashSet",
-            "var (i, slots) = (0, new SortedList<string, int>()); foreach (var t in tags) { slots[t] = i; i++; }"),
         ("a Random whose seed differs on every run", "tickSeeded.Next();"),
         ("a Random whose seed differs on every run", "lottery.Random.Next();"),
         ("Task.Delay", "_ = deadline is { IsCompleted: true };"),

@@ -22,36 +22,39 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
     }
 
     [Fact]
-    public async Task Run_LoopOverAHashOrderedCollection_WarnsOnlyIfItsStepsDoNotCommute()
+    public async Task Run_HashOrderedCollection_WarnsUnlessTheResultIsKnownToIgnoreOrder()
     {
-        static string Loop(string body) => "bool Scan() { var (n, flag) = (0, false); "
-            + "var (map, byName) = (new SortedList<int, int>(), new SortedList<string, int>()); "
-            + "var seen = new SortedSet<int>(); "
-            + $"foreach (var (name, count) in stock) {{ {body} }} return flag; }} Scan();";
-        string[] commuting =
+        static string Script(string code) => $"var (n, seen) = (0, new SortedSet<int>()); {code};";
+        string[] orderFree =
         [
-            "n += count; n--;", "n = n ^ count;", "n = Math.Max(count, n);", "if (count > n) n = count;",
-            "if (count > 1) { flag = true; break; }", "if (count > 1) return true; if (count < 0) return true;",
-            "map[count] = map.GetValueOrDefault(count) + 1;", "map[count] = 0;", "map.Add(count, name.Length);",
-            "byName[name] = count;", "if (!byName.ContainsKey(name)) byName.Add(name, count);", "seen.Add(count);",
-            "if (seen.Contains(count)) n++;", "if (count < 0) map[count]++;",
+            "stock.Count(item => seen.Contains(item.Value))", "stock.Sum(item => Math.Abs(item.Value))",
+            "stock.Keys.Order(StringComparer.Ordinal).First()", "stock.MaxBy(item => (item.Value, item.Key))",
+            "stock.Select(item => new { item.Key }).Count()", "stock.AddOrUpdate(\"tea\", _ => n++, (_, old) => old)",
+            "stock.ToDictionary().TryGetValue(\"tea\", out n)", "stock.ToArray().Max(item => item.Value)",
+            "int Tally<T>(T all) where T : IEnumerable<int>, allows ref struct { foreach (var _ in all) n++; "
+                + "return n; } Tally(seen)",
+            "stock.Keys.Count(string.IsNullOrEmpty)", "new List<object>().Add(stock)",
         ];
         string[] ordered =
         [
-            "n *= 31; n += count;", "n <<= 1; n |= count;", "n = Math.Max(0, count);", "n = Math.Max(n, n + count);",
-            "if (count > n) { n = count; map[count] = 0; }", "if (count > 1) flag = true; else flag = false;",
-            "if (!flag) { flag = true; n += count; }", "if (count > 1) return true; if (count > 0) return false;",
-            "n += count; if (count > 1) return true;", "if (count < 2) flag = true; if (count > 1) break;",
-            "map[name.Length] = count;", "map.TryAdd(name.Length, count);",
-            "if (count > 1) map[0] = 1; else map[0] = 2;", "if (seen.Add(count)) n += name.Length;",
-            "if (!map.ContainsKey(count)) map.Add(count, name.Length);", "if (seen.Remove(count)) n += name.Length;",
-            "if (seen.Any()) continue; seen.Add(count);", "if (count > 1) seen.Add(0); else seen.Remove(0);",
-            "map[0] = map.GetValueOrDefault(0) * 31 + count;", "map[count] = map.GetValueOrDefault(0) + 1;",
-            "if (byName.Count < 1) byName[name] = count;",
+            "foreach (var item in stock) n += item.Value", "stock.Values.Sum(count => 0.1 * count)",
+            "stock.Values.Count(count => (n = 31 * n + count) > 0)", "stock.Values.Count(seen.Add)",
+            "Func<int, bool> isNew = seen.Add; stock.Values.Any(isNew)", "stock.Keys.Select((key, i) => key + i).Min()",
+            "stock.GroupBy(item => item.Value).Min(group => group.First().Key)", "stock.ToList().Find(_ => true)",
+            "stock.Values.ToList().GetRange(0, 1).Sum()", "stock.DistinctBy(item => item.Value).Min(item => item.Key)",
+            "var keys = stock.Keys.ToList(); ann.Note(keys[0]); keys.Sort()",
+            "var keys = stock.Keys.ToList(); if (n > 0) keys.Sort(); ann.Note(keys[0])",
+            "var keys = stock.Keys.ToList(); keys.Sort((a, b) => a.Length - b.Length); ann.Note(keys[0])",
+            "stock.Select(item => new { Key = item.Value, Name = item.Key }).OrderBy(item => item.Key).First()",
+            "new Registry { [1] = 1, [2] = 2 }.First()",
+            "void Walk<T>(T all) where T : System.Collections.IEnumerable { foreach (var _ in all) n++; } Walk(stock)",
         ];
 
-        Assert.Equal("", await RunAsync(EverydayCode.CellOf(commuting.Select(body => ("", Loop(body))))));
-        await AssertWarnsOfAsync([.. ordered.Select(body => ("the order of this ConcurrentDictionary", Loop(body)))]);
+        Assert.Equal("", await RunAsync(
+            "class Registry : System.Collections.Concurrent.ConcurrentDictionary<int, int>;"));
+        Assert.Equal("", await RunAsync(EverydayCode.CellOf(orderFree.Select(code => ("", Script(code))))));
+        await AssertWarnsOfAsync([.. ordered.Select(code => ("the order of this ConcurrentDictionary", Script(code)))]);
+        await AssertWarnsOfAsync(("the order of this ImmutableHashSet", "tags.ToBuilder().First();"));
     }
 
     [Fact]
@@ -106,10 +109,26 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
             "Basket basket = new();",
             "T Make<T>() where T : new() => new T(); Make<Basket>();",
             "Activator.CreateInstance(typeof(Basket));",
-            "class Sized(int size) : Basket; new Sized(await Task.Run(() => 1));",
+            "typeof(Basket).GetConstructor([]).Invoke([]);",
+            "_ = new Lazy<Basket>().Value;",
+            "class Tagged(Session tag) : Shop; class Order() : Tagged(new()); _ = new Lazy<Order>().Value;",
+            "class Late : Shop { public Late() { var dice = new Random(1); for (var i = 0; i < 5000; i++) dice.Next(); "
+                + "new Session(); } } new Late();",
         })
             Assert.StartsWith("Warning: Cell 2, line 1: Guid.NewGuid", await RunAsync(creation));
     }
+
+    [Fact]
+    public async Task New_StateMachinesOfAnyShape_BehaveAsWritten() =>
+        Assert.Equal("True Leaf { Id = 2 }", await RunAsync("""
+            interface IIdle : IStateMachine { void IStateMachine.Receive(INode node, Message message) { } }
+            readonly struct Empty : IIdle;
+            record struct Slot(int Id) : IIdle;
+            record Leaf(int Id) : IIdle;
+            partial class Split<T> : IIdle;
+            partial class Split<T> : IIdle { }
+            Console.Write($"{new Slot(0) == default} {new Leaf(1) with { Id = 2 }}");
+            """));
 
     [Fact]
     public async Task Run_BackgroundTaskResumesOnTheThreadPool_StillWarns()

@@ -21,6 +21,8 @@ public sealed class LibraryProbeTests : IDisposable
             + "the run cannot be replayed. In a simulation, use a counter, or an ID drawn from client.Random or "
             + "node.Random, and move this from the constructor to Start.\n",
             await _session.TextOfAsync("var sim = new Simulation(1);\nsim.AddNode(\"shop\", new Register());"));
+        Assert.StartsWith(
+            "Warning: Cell 2, line 1: Guid.NewGuid in Ids.Fresh", await _session.TextOfAsync("new Lazy<Kiosk>().Value"));
         EverydayCode.AssertWarnsOf(
             [("Guid.NewGuid in Ids.Fresh", ""), ("DateTime.UtcNow in Ids.Audit", ""),
                 ("Environment.TickCount64 in Ids.Ticks", ""), ("more code in Billing", "")],
@@ -83,6 +85,41 @@ public sealed class LibraryProbeTests : IDisposable
             + "Restart the kernel and import setup.csx first.\n";
         Assert.Equal(
             $"Warning: Cell 4 {Advice}Warning: Code in System.Billing {Advice}", await _session.TextOfAsync(Import));
+    }
+
+    [Fact]
+    public async Task Run_HelperThatPredatesAHashOrderedCollection_StillWarns()
+    {
+        await _session.TextOfAsync(Import);
+        Assert.Equal("", await _session.TextOfAsync("""
+            void CallFirst(IEnumerable<string> servers)
+            {
+                var sim = new Simulation(seed: 1);
+                sim.AddClient("ann", async ann => ann.Note(servers.First()));
+                sim.Run();
+            }
+            CallFirst(["oslo", "paris"]);
+            """));
+
+        Assert.StartsWith(
+            "Warning: Cell 2, line 4: the order of this ImmutableHashSet",
+            await _session.TextOfAsync(
+                "CallFirst(System.Collections.Immutable.ImmutableHashSet.Create(\"a\", \"b\"));"));
+    }
+
+    [Fact]
+    public async Task Run_LibraryThatKeepsAHashOrderedCollection_Warns()
+    {
+        var library = Path.Combine(_folder.Path, "Routing.dll");
+        CompiledLibrary.Save(library, CompiledLibrary.Compile("Routing", """
+            public class Router(System.Collections.Generic.IEnumerable<string> servers)
+            {
+                public string Pick() => System.Linq.Enumerable.First(servers);
+            }
+            """));
+        await StartAsync($"#r \"{library}\"\nvar router = new Router(tags);");
+
+        await _session.AssertWarnsOfAsync(("the order of this ImmutableHashSet in Router.Pick", "router.Pick();"));
     }
 
     [Fact]

@@ -19,10 +19,6 @@ internal sealed class CallPlanner(ModuleDefinition module, ProbeSet probes)
     private readonly Lazy<bool> _hasStaticSources = new(() => module.GetMemberReferences().Any(member =>
         probes.LabelOf("static", IlTypes.ListedName(member.DeclaringType), IlTypes.MemberName(member.Name)) is not null));
 
-    // Otherwise any such collection came from a cell or another library, whose probe saw it being passed.
-    private readonly bool _hasUnordered = probes.ProbesEnumerations
-        && module.GetTypeReferences().Any(type => probes.IsUnordered(IlTypes.ListedName(type)));
-
     /// <summary>Gets a value indicating whether the library uses <c>dynamic</c>.</summary>
     public bool HasDynamicCalls { get; } = module.HasTypeReference("Microsoft.CSharp.RuntimeBinder.Binder");
 
@@ -36,11 +32,17 @@ internal sealed class CallPlanner(ModuleDefinition module, ProbeSet probes)
         if (callee.IsDefinition)
             return null;
         if (!_plans.TryGetValue(key, out var plan))
-            _plans[key] = plan = ForListed(key.Item1, key.IsDirect) ?? (_hasUnordered ? ForOrder(key.Item1) : null);
+            _plans[key] = plan = ForListed(key.Item1, key.IsDirect) ?? ForOrder(key.Item1);
         return plan;
     }
 
     public bool IsInstanceMember(string name) => probes.IsInstanceMember(name);
+
+    /// <summary>Tells whether a type implements the <c>WatchedInterface</c>, itself or through a base class.</summary>
+    public bool IsWatched(TypeDefinition? type) => type is not null
+        && (type.Interfaces.Any(contract => contract.InterfaceType.Name == probes.Class.WatchedInterface)
+            || (type.BaseType?.GetElementType() is { } parent && parent.Namespace != nameof(System)
+                && IsWatched(parent.Resolve())));
 
     private CallPlan? ForListed(MethodReference callee, bool isDirect)
     {

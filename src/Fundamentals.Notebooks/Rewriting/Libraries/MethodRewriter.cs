@@ -15,6 +15,8 @@ internal sealed class MethodRewriter(MethodDefinition method, CallPlanner planne
     /// <summary>Inserts the probes, and returns whether there were any.</summary>
     public bool AddProbes()
     {
+        if (method is { IsConstructor: true, HasThis: true } && planner.IsWatched(method.DeclaringType))
+            Add(_before, method.Body.Instructions[0], code => code.BeginConstruction());
         if (Generators.Advances(method) && planner.HasStaticSources)
             Add(_before, method.Body.Instructions[0], code => code.Report("generator.Seed"));
         foreach (var consumer in SeedExpressions.ConsumersIn(method.Body))

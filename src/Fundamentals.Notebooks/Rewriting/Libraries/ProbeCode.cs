@@ -37,6 +37,8 @@ internal sealed class ProbeCode(MethodDefinition method, ProbeReferences referen
         Add(OpCodes.Pop);
     }
 
+    public void BeginConstruction() => Instructions.Add(Instruction.Create(OpCodes.Call, references.Constructing()));
+
     /// <summary>Saves a mark, and returns its local.</summary>
     public VariableDefinition Mark()
     {

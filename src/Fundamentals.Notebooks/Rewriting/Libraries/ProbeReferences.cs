@@ -7,7 +7,8 @@ namespace Fundamentals.Notebooks.Rewriting.Libraries;
 /// <c>T Used&lt;T&gt;(T value, …)</c> and <c>T Argument&lt;T&gt;(T value, …)</c> end with the member's label, the
 /// calling method as "Namespace:Type.Method", the object that is being constructed, if any, and whether the label is
 /// tracked. <c>Argument</c> has an overload for a span of characters. <c>int Mark()</c> starts an expression that may
-/// be a seed, and <c>int Derived(int value, int mark)</c> ends it.
+/// be a seed, and <c>int Derived(int value, int mark)</c> ends it. The constructors of a type that implements the
+/// <c>WatchedInterface</c> start with <c>void Constructing()</c>.
 /// </remarks>
 internal sealed class ProbeReferences
 {
@@ -26,6 +27,8 @@ internal sealed class ProbeReferences
             return new TypeReference(name[..Math.Max(dot, 0)], name[(dot + 1)..], module, assembly);
         });
     }
+
+    public MethodReference Constructing() => new("Constructing", _types.Void, _owner.Value);
 
     public MethodReference Mark() => new("Mark", _types.Int32, _owner.Value);
 
