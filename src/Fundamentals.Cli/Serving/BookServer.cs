@@ -6,6 +6,7 @@ using Fundamentals.Cli.Running;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Http;
+using Microsoft.AspNetCore.Http.Extensions;
 using Microsoft.AspNetCore.ResponseCompression;
 using Microsoft.AspNetCore.StaticFiles;
 using Microsoft.Extensions.DependencyInjection;
@@ -37,13 +38,8 @@ internal sealed class BookServer : IAsyncDisposable
         builder.Services.AddSingleton<IHostLifetime, CommandLifetime>();
         builder.Services.AddResponseCompression();
         builder.Services.Configure<BrotliCompressionProviderOptions>(brotli => brotli.Level = CompressionLevel.Optimal);
-        builder.Services.AddHostFiltering(filter =>
-        {
-            filter.AllowedHosts = [HostName];
-            filter.AllowEmptyHosts = false;
-        });
         _app = builder.Build();
-        _app.UseHostFiltering();
+        _app.Use(RequireHostName);
         _app.UseResponseCompression();
         _app.Run(async context => await (await _book.Task.WaitAsync(context.RequestAborted))(context));
     }
@@ -94,6 +90,28 @@ internal sealed class BookServer : IAsyncDisposable
 
     /// <summary>Stops at once, without waiting for downloads to finish.</summary>
     public async ValueTask DisposeAsync() => await _app.DisposeAsync();
+
+    private Task RequireHostName(HttpContext context, RequestDelegate next)
+    {
+        var (request, response) = (context.Request, context.Response);
+        if (request.Host.Host.Equals(HostName, StringComparison.OrdinalIgnoreCase))
+            return next(context);
+
+        // Browsers keep saved work for each host name, so serving the book under a second one would hide that work.
+        if (request.Host.Host is "127.0.0.1" or "[::1]")
+        {
+            var host = request.Host.Port is { } port ? new HostString(HostName, port) : new HostString(HostName);
+            response.Redirect(
+                UriHelper.BuildAbsolute(request.Scheme, host, path: request.Path, query: request.QueryString));
+            return Task.CompletedTask;
+        }
+
+        response.StatusCode = StatusCodes.Status400BadRequest;
+        response.ContentType = "text/plain; charset=utf-8";
+        return response.WriteAsync(
+            $"The book is served only under the name {HostName}. Open {Address} on the machine that runs 'serve'.",
+            context.RequestAborted);
+    }
 
     private static FileExtensionContentTypeProvider ContentTypes() => new()
     {

@@ -8,7 +8,8 @@ public sealed class BookServerTests : IAsyncLifetime
 {
     private readonly TemporaryFolder _folder = new();
     private readonly CancellationTokenSource _end = new();
-    private readonly HttpClient _client = new(new SocketsHttpHandler { AutomaticDecompression = DecompressionMethods.GZip });
+    private readonly HttpClient _client =
+        new(new SocketsHttpHandler { UseProxy = false, AutomaticDecompression = DecompressionMethods.GZip });
     private BookServer _server = null!;
     private Task _serving = null!;
 
@@ -59,7 +60,8 @@ public sealed class BookServerTests : IAsyncLifetime
     [InlineData("live/libraries.pack", "", "")]
     public async Task Serve_AFile_SetsItsHeaders(string path, string encoding, string policy)
     {
-        using var client = new HttpClient { DefaultRequestHeaders = { { "Accept-Encoding", "gzip" } } };
+        using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+        client.DefaultRequestHeaders.Add("Accept-Encoding", "gzip");
 
         using var response = await client.GetAsync(
             new Uri(_server.Address + path), TestContext.Current.CancellationToken);
@@ -103,7 +105,21 @@ public sealed class BookServerTests : IAsyncLifetime
 
         using var response = await _client.SendAsync(request, TestContext.Current.CancellationToken);
 
-        Assert.InRange((int)response.StatusCode, 400, 499);
+        Assert.Equal(HttpStatusCode.BadRequest, response.StatusCode);
+        Assert.Contains(_server.Address, await response.Content.ReadAsStringAsync(TestContext.Current.CancellationToken));
+    }
+
+    [Theory]
+    [InlineData("127.0.0.1:1234", "a%20b.html?c=d", "http://localhost:1234/a%20b.html?c=d")]
+    [InlineData("[::1]", "", "http://localhost/")]
+    public async Task Serve_UnderALoopbackAddress_RedirectsToLocalhost(string host, string path, string expected)
+    {
+        using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false, AllowAutoRedirect = false });
+        using var request = new HttpRequestMessage(HttpMethod.Get, _server.Address + path) { Headers = { Host = host } };
+
+        using var response = await client.SendAsync(request, TestContext.Current.CancellationToken);
+
+        Assert.Equal((HttpStatusCode.Found, expected), (response.StatusCode, response.Headers.Location?.OriginalString));
     }
 
     [Fact]
@@ -120,7 +136,7 @@ public sealed class BookServerTests : IAsyncLifetime
     [Fact]
     public async Task Serve_ManyRequestsOnFewConnections_AnswersEach()
     {
-        using var client = new HttpClient(new SocketsHttpHandler { MaxConnectionsPerServer = 4 });
+        using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false, MaxConnectionsPerServer = 4 });
         string[] paths = ["index.html", "gone.html", "live/worker.js"];
 
         var answers = await Task.WhenAll(Enumerable.Range(0, 600).Select(async i =>
