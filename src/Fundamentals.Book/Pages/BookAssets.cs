@@ -24,7 +24,7 @@ internal static class BookAssets
 
     private static readonly string[] LiveScripts = ["cells.js", "editor.js", "playground.js", "playground.css"];
 
-    /// <summary>Writes them to the book's folder <c>assets</c>, and the engine to <see cref="EngineFolder"/>.</summary>
+    /// <summary>Writes all but the engine, mostly to the book's folder <c>assets</c>.</summary>
     public static void Write(BookPlan plan)
     {
         var engine = plan.Engine;
@@ -39,18 +39,20 @@ internal static class BookAssets
         foreach (var file in scripts.Prepend(Stylesheet))
             AtomicFile.Write(Path.Combine(folder, file), Read(file));
         AtomicFile.Write(Path.Combine(folder, PlotlyFile), Encoding.UTF8.GetBytes(PlotlyJs.Source));
-        if (engine is null)
-            return;
-        AtomicFile.Write(Path.Combine(plan.OutputFolder, OfflineFile), Read(OfflineFile));
-        CopyEngine(engine, Path.Combine(plan.OutputFolder, EngineFolder));
+        if (engine is not null)
+            AtomicFile.Write(Path.Combine(plan.OutputFolder, OfflineFile), Read(OfflineFile));
     }
 
     /// <summary>Reads a text that stands inside pages.</summary>
     public static string ReadText(string name) => Encoding.UTF8.GetString(Read(name));
 
-    // Anew, since the files of another build have other names.
-    private static void CopyEngine(string from, string to)
+    /// <summary>Copies the engine, if any, to <see cref="EngineFolder"/>. Call <see cref="Write"/> first.</summary>
+    public static void CopyEngine(BookPlan plan)
     {
+        if (plan.Engine is not { } from)
+            return;
+        // Anew, since the files of another build have other names.
+        var to = Path.Combine(plan.OutputFolder, EngineFolder);
         if (Directory.Exists(to))
             Directory.Delete(to, recursive: true);
         foreach (var file in Directory.EnumerateFiles(from, "*", SearchOption.AllDirectories))

@@ -67,7 +67,11 @@ internal sealed record BookPlan(string OutputFolder, string? RepositoryRoot, Imm
     public string? Engine { get; init; }
 
     /// <summary>Gets a value indicating whether the engine includes the playground's simulator.</summary>
-    public bool HasPlayground => Engine is not null && Directory.Exists(Path.Combine(Engine, "playground"));
+    public bool HasPlayground =>
+        Engine is not null && (IsEngineBuilding || Directory.Exists(Path.Combine(Engine, "playground")));
+
+    /// <summary>Gets a value indicating whether the engine is still being built, with its playground.</summary>
+    public bool IsEngineBuilding { get; init; }
 
     /// <summary>Gets the glossary's full path and its page in the book, or null if the repository has no glossary.</summary>
     public (string Source, string File)? Glossary =>

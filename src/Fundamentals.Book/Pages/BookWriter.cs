@@ -7,10 +7,15 @@ namespace Fundamentals.Book.Pages;
 
 /// <summary>Writes the pages of a book, each as a whole or not at all.</summary>
 /// <param name="plan">The book.</param>
-internal sealed class BookWriter(BookPlan plan) : IDisposable
+/// <param name="highlights">Highlighted code from an earlier build, if any.</param>
+internal sealed class BookWriter(BookPlan plan, HighlightCache? highlights = null) : IDisposable
 {
-    private readonly CodeHighlighter _highlighter = new();
+    private readonly CodeHighlighter _highlighter = new(highlights);
+    private readonly HashSet<string> _written = new(StringComparer.Ordinal);
     private readonly HashSet<string> _writtenSources = new(StringComparer.Ordinal);
+
+    /// <summary>Gets the pages written so far, as paths within the book.</summary>
+    public IReadOnlySet<string> Written => _written;
 
     /// <summary>Writes what all pages share.</summary>
     public void WriteAssets() => BookAssets.Write(plan);
@@ -87,5 +92,9 @@ internal sealed class BookWriter(BookPlan plan) : IDisposable
         }
     }
 
-    private void Write(string file, string html) => OwnFile.Write("--output", plan.FullPath(file), html);
+    private void Write(string file, string html)
+    {
+        OwnFile.Write("--output", plan.FullPath(file), html);
+        _written.Add(file);
+    }
 }

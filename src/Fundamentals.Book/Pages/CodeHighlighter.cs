@@ -16,18 +16,25 @@ namespace Fundamentals.Book.Pages;
 /// how they look, because it sees what the code refers to. Code on which Roslyn would not end, or end the process, stays
 /// without colours.
 /// </summary>
-internal sealed class CodeHighlighter : IDisposable
+/// <param name="cache">The results of an earlier build, or null to compute everything.</param>
+internal sealed class CodeHighlighter(HighlightCache? cache = null) : IDisposable
 {
     private static readonly TimeSpan Pause = TimeSpan.FromSeconds(1);
 
-    private static readonly Lazy<MetadataReference[]> Framework = new(() =>
-        [.. ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!)
+    private static readonly string[] Framework =
+    [
+        .. ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!)
             .Split(Path.PathSeparator)
             .Where(path => Path.GetFileName(path).StartsWith("System.", StringComparison.Ordinal))
-            .Append(typeof(MimeBundle).Assembly.Location)
-            .Select(path => MetadataReference.CreateFromFile(path))]);
+            .Distinct(StringComparer.Ordinal),
+        typeof(MimeBundle).Assembly.Location,
+    ];
 
-    private readonly AdhocWorkspace _workspace = new();
+    private readonly HighlightCache _cache = cache ?? new();
+    private readonly ReadableReferences _references = new();
+
+    // Creating it takes over a second, which a build from the cache doesn't need to spend.
+    private readonly Lazy<AdhocWorkspace> _workspace = new(() => new AdhocWorkspace());
     private readonly Dictionary<string, Project> _projects = new(StringComparer.Ordinal);
 
     /// <summary>Gets how much processor time the colours of one text may take: some code has Roslyn compute for years.</summary>
@@ -42,13 +49,7 @@ internal sealed class CodeHighlighter : IDisposable
         var folder = Path.GetDirectoryName(path)!;
         if (Path.GetExtension(path) == ".csx")
             return (await HighlightAllAsync([code], NotebookDirectives.ReadImports([code], folder), folder))[0];
-        var project = ProjectOf(path);
-        var document = project.Documents.FirstOrDefault(each => each.FilePath == path)
-            ?? project.AddDocument("page.cs", code);
-        if (!string.Equals((await document.GetTextAsync()).ToString(), code, StringComparison.Ordinal))
-            document = document.WithText(SourceText.From(code));
-        var coloured = await ClassifyAsync(document, new TextSpan(0, code.Length));
-        return Render(code, new TextSpan(0, code.Length), coloured);
+        return (await _cache.GetOrAddAsync(["file", path, code], async () => [await RenderFileAsync(code, path)]))[0];
     }
 
     /// <summary>Colours the cells of a notebook, each in the light of the ones before it.</summary>
@@ -59,13 +60,36 @@ internal sealed class CodeHighlighter : IDisposable
     public async Task<IReadOnlyList<string>> HighlightAllAsync(IReadOnlyList<string> cells, string prelude, string folder)
     {
         ArgumentNullException.ThrowIfNull(cells);
+        return cells.Count == 0
+            ? []
+            : await _cache.GetOrAddAsync(
+                ["cells", folder, prelude, .. cells], () => RenderCellsAsync(cells, prelude, folder));
+    }
+
+    public void Dispose()
+    {
+        if (_workspace.IsValueCreated)
+            _workspace.Value.Dispose();
+    }
+
+    private async Task<string> RenderFileAsync(string code, string path)
+    {
+        var project = ProjectOf(path);
+        var document = project.Documents.FirstOrDefault(each => each.FilePath == path)
+            ?? project.AddDocument("page.cs", code);
+        if (!string.Equals((await document.GetTextAsync()).ToString(), code, StringComparison.Ordinal))
+            document = document.WithText(SourceText.From(code));
+        var coloured = await ClassifyAsync(document, new TextSpan(0, code.Length));
+        return Render(code, new TextSpan(0, code.Length), coloured);
+    }
+
+    private async Task<string[]> RenderCellsAsync(IReadOnlyList<string> cells, string prelude, string folder)
+    {
         var (text, starts) = Join(cells, prelude);
         var document = NewDocument(Mask(text), folder, SourceCodeKind.Script);
         var coloured = await ClassifyAsync(document, TextSpan.FromBounds(prelude.Length, text.Length));
         return [.. cells.Select((cell, i) => Render(text, TextSpan.FromBounds(starts[i], starts[i] + cell.Length), coloured))];
     }
-
-    public void Dispose() => _workspace.Dispose();
 
     private async Task<(TextSpan Span, string? Class)[]> ClassifyAsync(Document document, TextSpan part)
     {
@@ -160,17 +184,17 @@ internal sealed class CodeHighlighter : IDisposable
     {
         var options = new CSharpCompilationOptions(
             OutputKind.DynamicallyLinkedLibrary,
-            metadataReferenceResolver: new ReadableReferences(folder),
+            metadataReferenceResolver: _references,
             usings: SessionUsings.Names);
         var project = ProjectInfo.Create(
             ProjectId.CreateNewId(), VersionStamp.Default, "page", "page", LanguageNames.CSharp,
             compilationOptions: options,
             parseOptions: new CSharpParseOptions(LanguageVersion.Latest, DocumentationMode.None, kind),
-            metadataReferences: Framework.Value);
+            metadataReferences: Framework.Select(_references.FromFile));
         var document = DocumentInfo.Create(
-            DocumentId.CreateNewId(project.Id), "page.cs", sourceCodeKind: kind,
+            DocumentId.CreateNewId(project.Id), "page.cs", sourceCodeKind: kind, filePath: Path.Combine(folder, "(page)"),
             loader: TextLoader.From(TextAndVersion.Create(SourceText.From(text), VersionStamp.Default)));
-        var solution = _workspace.CurrentSolution.AddProject(project).AddDocument(document);
+        var solution = _workspace.Value.CurrentSolution.AddProject(project).AddDocument(document);
         return solution.GetDocument(document.Id)!;
     }
 }

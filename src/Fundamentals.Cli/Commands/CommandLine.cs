@@ -23,6 +23,7 @@ internal static class CommandLine
         """)
     {
         ServeCommand.Create(),
+        ServeCommand.CreateBuild(),
         RunCommand.Create(),
         VerifyCommand.Create(),
         ExecuteCommand.Create(),

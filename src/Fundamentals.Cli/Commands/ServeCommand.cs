@@ -11,9 +11,6 @@ internal static class ServeCommand
 
     public static Command Create()
     {
-        var notebooks = NotebookArgument.Create("Notebooks to serve");
-        var output = RunCommand.Output();
-        var live = RunCommand.Live("The folder of a published browser engine. Default: the course's engine, which a checkout builds on first use.");
         var port = new Option<int>("--port")
         {
             Description = $"The port to listen on. Default: {DefaultPort}. Your browser saves your work separately for each port.",
@@ -30,54 +27,55 @@ internal static class ServeCommand
             Details = "Pages show the saved outputs until you run a cell. Press Ctrl-C to stop the server.",
             Examples = ["serve", "serve notebooks/00-start-here.ipynb --port 8080"],
         };
-        command.Add(notebooks);
-        command.Add(output);
-        command.Add(live);
+        var readBook = AddBookOptions(command);
         command.Add(port);
         command.SetAction(async (arguments, cancellationToken) =>
         {
             await using var server = await BookServer.ListenAsync(arguments.GetValue(port));
-            var named = arguments.GetValue(notebooks) ?? [];
-            return await ServeAsync(server, named, arguments.GetValue(output), arguments.GetValue(live), cancellationToken);
+            var book = readBook(arguments);
+            var exitCode = book.IsUpToDate() ? ExitCodes.Success : await BuildProcess.RunAsync(book, cancellationToken);
+            if (exitCode != ExitCodes.Success)
+                return exitCode;
+            var serving = server.ServeAsync(book.Folder, cancellationToken);
+            await Console.Out.WriteLineAsync($"Open: {server.Address}");
+            await Console.Out.WriteLineAsync("Press Ctrl-C to stop the server.");
+            await serving;
+            return ExitCodes.Success;
         });
         return command;
     }
 
-    private static async Task<int> ServeAsync(
-        BookServer server, string[] notebooks, string? output, string? engine, CancellationToken cancellationToken)
+    /// <summary>Creates the hidden verb that <see cref="BuildProcess"/> runs.</summary>
+    public static Command CreateBuild()
     {
-        var folder = Environment.CurrentDirectory;
-        // A workspace has neither an engine nor the saved outputs that the book shows.
-        var course = Repository.DefaultFor(folder) switch { { IsWorkspace: true } => Repository.Own, var found => found };
-        var serving = Task.CompletedTask;
-        var exitCode = ExitCodes.Success;
-        if (course is not null && course == Repository.Packaged && notebooks.Length == 0 && output is null && engine is null)
+        var command = new DescribedCommand(BuildProcess.Verb, "Builds the book for 'serve'.")
         {
-            await Console.Out.WriteLineAsync($"Open: {Serve(Path.Combine(course.Root, BookPlanner.DefaultFolderName))}");
-        }
-        else
+            Hidden = true,
+            Examples = [BuildProcess.Verb],
+        };
+        var readBook = AddBookOptions(command);
+        command.SetAction(async (arguments, cancellationToken) =>
         {
-            if (engine is null && course is not null)
-                engine = await new BrowserEngine(course).PrepareAsync(Console.Out, cancellationToken);
-            var book = new BookRun(folder, RunReports.For(Console.Out), Console.Out, Console.Error)
-            {
-                Executes = false,
-                Course = course,
-                Engine = engine,
-                Open = Serve,
-            };
-            exitCode = await book.RunAsync(notebooks, output, cancellationToken);
-        }
+            using var stop = CancellationTokenSource.CreateLinkedTokenSource(
+                cancellationToken, BuildProcess.WatchParent());
+            return await readBook(arguments).BuildAsync(Console.Out, Console.Error, stop.Token);
+        });
+        return command;
+    }
 
-        if (!serving.IsCompleted)
-            await Console.Out.WriteLineAsync("Press Ctrl-C to stop the server.");
-        await serving;
-        return exitCode;
-
-        string Serve(string book)
-        {
-            serving = server.ServeAsync(book, cancellationToken);
-            return server.Address;
-        }
+    private static Func<ParseResult, ServedBook> AddBookOptions(Command command)
+    {
+        var notebooks = NotebookArgument.Create("Notebooks to serve");
+        var output = RunCommand.Output();
+        var live = RunCommand.Live(
+            "The folder of a published browser engine. Default: the course's engine, which a checkout builds on first use.");
+        command.Add(notebooks);
+        command.Add(output);
+        command.Add(live);
+        return arguments => new ServedBook(
+            Environment.CurrentDirectory,
+            arguments.GetValue(notebooks) ?? [],
+            arguments.GetValue(output),
+            arguments.GetValue(live));
     }
 }

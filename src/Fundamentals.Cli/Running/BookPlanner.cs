@@ -11,6 +11,20 @@ internal static class BookPlanner
     /// <summary>The folder that the book goes to unless the user names another.</summary>
     public const string DefaultFolderName = "book";
 
+    /// <summary>Gets the full path of the book's folder.</summary>
+    /// <param name="typed">The value of <c>--output</c>, or null for the default.</param>
+    /// <param name="repository">The repository of the notebooks, if any.</param>
+    /// <param name="folder">The current folder.</param>
+    /// <exception cref="UserException">The path can't be a folder.</exception>
+    public static string OutputFolder(string? typed, Repository? repository, string folder)
+    {
+        var home = repository is not null && repository != Repository.Packaged ? repository.Root : folder;
+        var target = OutputPath.Check("--output", typed ?? Path.Combine(home, DefaultFolderName), folder);
+        return File.Exists(target)
+            ? throw new UserException($"{DisplayPath.Of(target, folder)} is a file; --output needs a folder.")
+            : target;
+    }
+
     /// <summary>
     /// Plans the pages of the notebooks to run, and of those of the repository whose page an earlier run has written:
     /// running one chapter leaves the others in the table of contents.

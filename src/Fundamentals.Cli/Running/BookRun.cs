@@ -25,8 +25,17 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
     /// <summary>Gets the course to use if no notebook is named, or null for the current folder's default.</summary>
     public Repository? Course { get; init; }
 
-    /// <summary>Gets what is told, once the book is written, the folder where it is, and says what to open.</summary>
-    public Func<string, string> Open { get; init; } = book => Path.Combine(book, BookPlan.IndexFile);
+    /// <summary>Gets the build of <see cref="Engine"/> that runs while the pages are written, if any.</summary>
+    public Task? EngineBuild { get; init; }
+
+    /// <summary>Gets highlighted code from an earlier run, if any.</summary>
+    public HighlightCache? Highlights { get; init; }
+
+    /// <summary>Gets an earlier run's pages, as paths within the book, to delete unless written again.</summary>
+    public IReadOnlyList<string> EarlierPages { get; init; } = [];
+
+    /// <summary>Gets the pages that the run has written, as paths within the book.</summary>
+    public IReadOnlyCollection<string> WrittenPages { get; private set; } = [];
 
     /// <summary>Runs the notebooks, writes the book, and says where it is.</summary>
     /// <param name="named">The notebooks as typed; empty for all of the repository.</param>
@@ -37,16 +46,14 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
     public async Task<int> RunAsync(IReadOnlyList<string> named, string? outputFolder, CancellationToken cancellationToken)
     {
         var selection = NotebookSelection.Read(named, folder, willRun: Executes || Engine is not null, Course);
-        var home = selection.Repository is { } repository && repository != Repository.Packaged ? repository.Root : folder;
-        var target = OutputPath.Check("--output", outputFolder ?? Path.Combine(home, BookPlanner.DefaultFolderName), folder);
-        if (File.Exists(target))
-            throw new UserException($"{DisplayPath.Of(target, folder)} is a file; --output needs a folder.");
+        var target = BookPlanner.OutputFolder(outputFolder, selection.Repository, folder);
         var isWholeBook = named.Count == 0;
-        var plan = BookPlanner.Plan(selection, target, isWholeBook) with { Engine = EngineFolder() };
+        var plan = BookPlanner.Plan(selection, target, isWholeBook)
+            with { Engine = EngineFolder(), IsEngineBuilding = EngineBuild is not null };
         foreach (var file in selection.Documents.Select(document => plan.PageOf(document.Path)!.File).Prepend(BookPlan.IndexFile))
             OwnFile.Require("--output", plan.FullPath(file));
         var failed = new HashSet<PlannedPage>();
-        using var writer = new BookWriter(plan);
+        using var writer = new BookWriter(plan, Highlights);
         writer.WriteAssets();
         writer.WriteDefinitions();
         string[] names = [.. selection.Documents.Select(document => DisplayPath.Of(document.Path, folder))];
@@ -64,12 +71,17 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
             await WriteLabsAndApiAsync(selection.Repository!, plan, writer, cancellationToken);
         await writer.WriteGlossaryAsync();
         writer.WritePlayground();
-        writer.WriteSearchIndex();
         writer.WriteIndex(Summaries(plan, selection), failed);
+        foreach (var page in EarlierPages.Except(writer.Written).Select(plan.FullPath).Where(OwnFile.IsOurs))
+            File.Delete(page);
+        writer.WriteSearchIndex();
+        WrittenPages = writer.Written;
+        await (EngineBuild ?? Task.CompletedTask);
+        BookAssets.CopyEngine(plan);
         Edition.Write(plan);
         foreach (var line in _warnings.Concat(_failures))
             await error.WriteLineAsync(TerminalText.Lines(line));
-        await output.WriteLineAsync($"Open: {Open(plan.OutputFolder)}");
+        await output.WriteLineAsync($"Open: {plan.FullPath(BookPlan.IndexFile)}");
         return _failures.Count == 0 ? ExitCodes.Success : ExitCodes.CellFailed;
     }
 
@@ -99,7 +111,7 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         if (Engine is null)
             return null;
         var path = Path.GetFullPath(Engine, folder);
-        return File.Exists(Path.Combine(path, BookAssets.EngineFile))
+        return EngineBuild is not null || File.Exists(Path.Combine(path, BookAssets.EngineFile))
             ? path
             : throw new UserException($"--live: {Engine} does not contain {BookAssets.EngineFile}; specify the folder that the engine was published to.");
     }

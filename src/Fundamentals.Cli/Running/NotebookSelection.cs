@@ -17,11 +17,10 @@ internal sealed record NotebookSelection(Repository? Repository, ImmutableArray<
     public static NotebookSelection Read(
         IReadOnlyList<string> named, string folder, bool willRun = true, Repository? course = null)
     {
-        var repository = named.Count > 0 ? Repository.Find(folder) : course ?? Repository.DefaultFor(folder);
+        var repository = RepositoryOf(named, folder, course);
         if (named.Count > 0)
         {
             var paths = named.Select(path => Path.GetFullPath(path, folder)).Distinct(StringComparer.Ordinal).ToArray();
-            repository ??= Repository.Find(Path.GetDirectoryName(paths[0])!);
             return new NotebookSelection(repository, ReadAll(paths, folder, willRun));
         }
 
@@ -32,6 +31,12 @@ internal sealed record NotebookSelection(Repository? Repository, ImmutableArray<
             throw new UserException($"No notebooks found in {DisplayPath.Of(repository.Notebooks, folder)}.");
         return new NotebookSelection(repository, ReadAll(all, folder, willRun));
     }
+
+    /// <summary>Finds the repository that <see cref="Read"/> uses for the same arguments, or null.</summary>
+    public static Repository? RepositoryOf(IReadOnlyList<string> named, string folder, Repository? course) =>
+        named is [var first, ..]
+            ? Repository.Find(folder) ?? Repository.Find(Path.GetDirectoryName(Path.GetFullPath(first, folder))!)
+            : course ?? Repository.DefaultFor(folder);
 
     /// <summary>Lists the notebooks of a repository: chapters, then challenges, each followed by the solutions.</summary>
     public static ImmutableArray<string> NotebooksOf(Repository repository) =>

@@ -50,6 +50,9 @@ internal sealed record Repository(string Root)
     /// <summary>Gets the project of the engine that runs cells in browsers.</summary>
     public string BrowserProject => ProjectFile("Fundamentals.Browser");
 
+    /// <summary>Gets the folder in which <c>serve</c> keeps what speeds up its next start.</summary>
+    public string ServeCache => Path.Combine(Root, "artifacts", "serve");
+
     /// <summary>Looks for the repository that a folder belongs to, from the folder itself upward; null where there is none.</summary>
     public static Repository? Find(string folder)
     {

@@ -1,19 +1,57 @@
+using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Serving;
 
 namespace Fundamentals.Cli.Tests.Serving;
 
-public sealed class BrowserEngineTests
+/// <summary>Runs the real SDK on a project that only copies a file.</summary>
+public sealed class BrowserEngineTests : IDisposable
 {
-    [Fact]
-    public void LastChange_IsThatOfTheNewestFileOutsideNodeModules()
-    {
-        using var folder = new TemporaryFolder();
-        var day = new DateTime(2020, 1, 1, 0, 0, 0, DateTimeKind.Utc);
-        File.SetLastWriteTimeUtc(folder.Write("a.cs", ""), day);
-        File.SetLastWriteTimeUtc(folder.Write("FrontEnd/live/b.ts", ""), day.AddDays(1));
-        File.SetLastWriteTimeUtc(folder.Write("FrontEnd/node_modules/c/c.js", ""), day.AddDays(2));
-        Directory.CreateDirectory(folder["empty"]);
+    private readonly TemporaryFolder _folder = new();
 
-        Assert.Equal(day.AddDays(1), BrowserEngine.LastChange(new DirectoryInfo(folder.Path)));
+    public BrowserEngineTests()
+    {
+        _folder.Write("Fundamentals.sln", "");
+        _folder.Write("notebooks/01-a.ipynb", NotebookText.Of(NotebookText.Markdown("# A")));
+        _folder.Write("src/Fundamentals.Browser/Fundamentals.Browser.csproj", """
+            <Project>
+              <Target Name="Restore" />
+              <Target Name="Publish">
+                <Copy SourceFiles="worker.js" DestinationFolder="../../artifacts/live" />
+              </Target>
+            </Project>
+            """);
     }
+
+    private ServedBook Book => new(_folder.Path, [], output: null, live: null);
+
+    [Fact]
+    public async Task Build_PutsTheEngineInTheBook_AndStaysUpToDateUntilItsSourcesChange()
+    {
+        _folder.Write("src/Fundamentals.Browser/worker.js", "// The engine");
+        var source = _folder.Write("src/Fundamentals/Node.cs", "");
+        var engine = new BrowserEngine(new Repository(_folder.Path));
+
+        await Book.BuildAsync(TextWriter.Null, TextWriter.Null, TestContext.Current.CancellationToken);
+
+        Assert.EndsWith("// The engine", _folder.Read("book/live/worker.js"));
+        Assert.True(_folder.Has("book/playground.html"));
+        Assert.True(Book.IsUpToDate());
+        _folder.Write("notebooks/01-a.ipynb", NotebookText.Of(NotebookText.Markdown("# B")));
+        _folder.Write("src/Fundamentals.Book/FrontEnd/node_modules/a.js", "");
+        Assert.True(engine.IsUpToDate());
+        File.Delete(source);
+        Assert.False(engine.IsUpToDate());
+    }
+
+    [Fact]
+    public async Task Build_WhenTheEngineFails_ShowsWhatTheSdkSaid()
+    {
+        var error = await Assert.ThrowsAsync<UserException>(
+            () => Book.BuildAsync(TextWriter.Null, TextWriter.Null, TestContext.Current.CancellationToken));
+
+        Assert.Contains("worker.js", error.Message);
+        Assert.False(Book.IsUpToDate());
+    }
+
+    public void Dispose() => _folder.Dispose();
 }
