@@ -90,6 +90,7 @@ public sealed class LabServer : IAsyncDisposable
             UseShellExecute = false,
             WorkingDirectory = Folder,
         };
+        LoopbackHttp.ExemptFromProxy(start.Environment);
         var watcher = Process.Start(start)!;
         _watchers.Add(watcher);
         _process = int.Parse((await watcher.StandardOutput.ReadLineAsync())!, CultureInfo.InvariantCulture);

@@ -38,7 +38,7 @@ public sealed class DotNextCluster : RaftStore
         foreach (var node in nodes)
         {
             lab.Add(node);
-            await node.StartAsync(leader => new HttpClient { BaseAddress = new Uri(Url(lab.Network.AddProxy(node.Name, leader, cluster.PortOf(leader)))) });
+            await node.StartAsync(leader => cluster.ConnectHttp(node.Name, leader));
         }
 
         await cluster.WaitForLeaderAsync();

@@ -52,7 +52,7 @@ public sealed class EtcdCluster : RaftStore
     /// <inheritdoc/>
     public override async Task<string?> LeaderAsync(string member)
     {
-        using var http = new HttpClient { BaseAddress = new Uri(Url(PortOf(member))) };
+        using var http = LoopbackHttp.CreateClient(Url(PortOf(member)));
         var status = await RaftClient.AskAsync(http, "v3/maintenance/status", new { });
         if (!status.TryGetProperty("leader", out var leader))
             return null;

@@ -33,8 +33,12 @@ public abstract partial class RaftStore
     /// <param name="name">The client's name, by which the lab's network knows it.</param>
     /// <param name="member">The member's name.</param>
     /// <param name="timeout">How long it waits for an answer; 1 s if left out.</param>
-    public RaftClient Connect(string name, string member, TimeSpan? timeout = null) =>
-        new(new HttpClient { BaseAddress = new Uri(Url(_lab.Network.AddProxy(name, member, PortOf(member)))), Timeout = timeout ?? TimeSpan.FromSeconds(1) });
+    public RaftClient Connect(string name, string member, TimeSpan? timeout = null)
+    {
+        var http = ConnectHttp(name, member);
+        http.Timeout = timeout ?? TimeSpan.FromSeconds(1);
+        return new RaftClient(http);
+    }
 
     /// <summary>Waits until all servers agree on a leader.</summary>
     /// <returns>The leader's name.</returns>
@@ -57,6 +61,9 @@ public abstract partial class RaftStore
     public abstract Task<string?> LeaderAsync(string member);
 
     private protected static string Url(int port) => string.Create(CultureInfo.InvariantCulture, $"http://127.0.0.1:{port}");
+
+    private protected HttpClient ConnectHttp(string caller, string member) =>
+        LoopbackHttp.CreateClient(Url(_lab.Network.AddProxy(caller, member, PortOf(member))));
 
     private protected int PortOf(string member) => _ports.TryGetValue(member, out var port) ? port
         : throw new ArgumentException($"Unknown member '{member}'. The members are {string.Join(", ", Members)}.", nameof(member));

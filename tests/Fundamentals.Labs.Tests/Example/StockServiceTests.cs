@@ -17,8 +17,8 @@ public sealed class StockServiceTests
         var secondProxyPort = lab.Network.AddProxy("second", "redis", redis.Port);
         await using var first = await StockService.StartAsync($"127.0.0.1:{firstProxyPort}");
         await using var second = await StockService.StartAsync($"127.0.0.1:{secondProxyPort}");
-        using var buyer = new HttpClient { BaseAddress = new Uri(first.Urls.Single()) };
-        using var visitor = new HttpClient { BaseAddress = new Uri(second.Urls.Single()) };
+        using var buyer = CreateClient(first.Urls.Single());
+        using var visitor = CreateClient(second.Urls.Single());
         LabUser[] clients =
         [
             new("buyer", () => ReadStockAsync(buyer), stock => WriteStockAsync(buyer, stock)),
@@ -36,6 +36,10 @@ public sealed class StockServiceTests
         Assert.True(verdict.IsSatisfied, $"{verdict}");
         Assert.Contains(run.DuringPartition, request => request is { Process: "visitor", Outcome: Outcome.Unknown });
     }
+
+    // By default, HttpClient sends even loopback requests to the proxy that http_proxy names.
+    private static HttpClient CreateClient(string url) =>
+        new(new SocketsHttpHandler { UseProxy = false }) { BaseAddress = new Uri(url) };
 
     private static async Task<string?> ReadStockAsync(HttpClient client)
     {

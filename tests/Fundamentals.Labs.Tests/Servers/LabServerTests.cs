@@ -44,6 +44,19 @@ public sealed class LabServerTests : IAsyncDisposable
         Assert.Equal("a exited during startup. Last log lines: address in use", failure.Message);
     }
 
+    [Theory]
+    [InlineData("no_proxy")]
+    [InlineData("NO_PROXY")]
+    public async Task StartAsync_AnyProgram_IsToldToReachLoopbackWithoutAProxy(string variable)
+    {
+        LabServers.Require();
+
+        var failure = await Assert.ThrowsAsync<LabException>(
+            () => _lab.StartAsync("a", Shell, Lab.FreePort(), _ => ["-c", $"printenv {variable}"]));
+
+        Assert.Matches(@"(localhost,127\.0\.0\.1| \*)$", failure.Message);
+    }
+
     [Fact]
     public async Task CrashAsync_AndRestart_ServerHasItsFiles()
     {
