@@ -34,7 +34,7 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: mamba-org/setup-micromamba@v3
         if: github.event_name == 'schedule'
       - run: ${{ github.event_name == 'schedule' && '.ci/full' || '.ci/run' }}
         env:
@@ -88,7 +88,7 @@ jobs:
       - run: dotnet run --project src/Fundamentals.Cli -c Release -- verify
       - run: dotnet publish src/Fundamentals.Browser -c Release
       - run: dotnet run --project src/Fundamentals.Cli -c Release -- run --no-execute --output book --live artifacts/live
-      - uses: actions/upload-pages-artifact@v4
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: book
 
@@ -104,4 +104,4 @@ jobs:
       url: ${{ steps.deployment.outputs.page_url }}
     steps:
       - id: deployment
-        uses: actions/deploy-pages@v4
+        uses: actions/deploy-pages@v5

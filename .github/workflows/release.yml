@@ -32,7 +32,7 @@ jobs:
           dotnet tool install Fundamentals.Cli --source "$GITHUB_WORKSPACE/artifacts/packages" --tool-path tools
           tools/fundamentals init my-course
           tools/fundamentals run my-course/00-start-here.ipynb
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: packages
           path: artifacts/packages/*.nupkg
