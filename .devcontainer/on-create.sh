@@ -8,6 +8,8 @@ bash .devcontainer/install-kernel.sh
 servers=(default-jre-headless etcd-server libmemcached-dev libzookeeper-java memcached nats-server postgresql redis-server)
 as_root=()
 [ "$(id -u)" -eq 0 ] || as_root=(sudo)
-if ! { "${as_root[@]}" apt-get update -qq && "${as_root[@]}" apt-get install -y -qq --no-install-recommends "${servers[@]}"; }; then
-    echo "The labs' servers could not be installed."
+# One unreachable package source fails the update, although the others may have everything we need.
+"${as_root[@]}" apt-get update -qq || echo "Some package lists could not be updated. Trying to install anyway."
+if ! "${as_root[@]}" apt-get install -y -qq --no-install-recommends "${servers[@]}"; then
+    echo "The labs' servers could not be installed. To try again, run: bash .devcontainer/on-create.sh"
 fi
