@@ -19,7 +19,7 @@ internal static class JsonDifference
         var (path, before, after) = Find("", committed, now);
         var excerpts = before is JsonValue && after is JsonValue && before.GetValueKind() == JsonValueKind.String && after.GetValueKind() == JsonValueKind.String
             ? TextDifference.Excerpts(before.GetValue<string>(), after.GetValue<string>())
-            : $"    committed: {Shown(before)}\n    now:       {Shown(after)}";
+            : $"    saved: {Shown(before)}\n    now:   {Shown(after)}";
         return $"{what} at {(path.Length == 0 ? "its root" : path.TrimStart('.'))}:\n{excerpts}";
     }
 

@@ -22,7 +22,7 @@ internal static class TextDifference
     public static string Excerpts(string committed, string now)
     {
         var at = committed.AsSpan().CommonPrefixLength(now);
-        return $"    committed: {Around(committed, at)}\n    now:       {Around(now, at)}";
+        return $"    saved: {Around(committed, at)}\n    now:   {Around(now, at)}";
     }
 
     private static string Around(string text, int at)

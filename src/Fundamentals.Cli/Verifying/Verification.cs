@@ -1,4 +1,5 @@
 using Fundamentals.Cli.Executing;
+using Fundamentals.Cli.Running;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 
@@ -19,23 +20,38 @@ internal static class Verification
     /// <summary>Finds the problems: of the whole file first, then at most one for each cell.</summary>
     public static IReadOnlyList<Finding> Of(Execution execution)
     {
-        var committed = Numbered(execution.Document);
         if (execution.Failure is { } failure)
             return [new Finding(execution.Name, "when rerun", failure)];
+        if (WorkspaceVerification.AppliesTo(execution.Document))
+            return [.. OfCells(execution, (saved, now, _) => WorkspaceVerification.FirstDifference(saved, now))];
+        var committed = Numbered(execution.Document);
         if (committed.TrueForAll(cell => cell.Cell.ExecutionCount is null && cell.Cell.Outputs.IsEmpty) && committed.Count > 0)
-            return [new Finding(execution.Name, "the file", $"it is committed without outputs. To execute it: {PublishPrefix} {execution.Name}")];
+            return [new Finding(execution.Name, "the file", NoOutputs(execution))];
         var findings = new List<Finding>();
         var size = new FileInfo(execution.Document.Path).Length;
         if (size > MaxBytes)
             findings.Add(new Finding(execution.Name, "the file", $"it takes {size:N0} bytes, more than {MaxBytes:N0}. Its largest outputs are those with figures; draw fewer points or steps."));
-        foreach (var ((cell, number), (executed, _)) in committed.Zip(Numbered(execution.Executed!)))
-        {
-            if ((CountProblem(cell, number) ?? OutputComparison.FirstDifference(cell, executed)) is { } problem)
-                findings.Add(new Finding(execution.Name, cell.Id is { } id ? $"cell {number} ({id})" : $"cell {number}", problem));
-        }
-
+        findings.AddRange(OfCells(execution, (saved, now, number) =>
+            CountProblem(saved, number) ?? OutputComparison.FirstDifference(saved, now)));
         return findings;
     }
+
+    private static IEnumerable<Finding> OfCells(Execution execution, Func<Cell, Cell, int, string?> findProblem)
+    {
+        var pairs = Numbered(execution.Document).Zip(Numbered(execution.Executed!));
+        foreach (var ((cell, number), (executed, _)) in pairs)
+        {
+            var place = cell.Id is { } id ? $"cell {number} ({id})" : $"cell {number}";
+            if (findProblem(cell, executed, number) is { } problem)
+                yield return new Finding(execution.Name, place, problem);
+        }
+    }
+
+    // Only a clone has the publishing project.
+    private static string NoOutputs(Execution execution) =>
+        Repository.Find(Path.GetDirectoryName(execution.Document.Path)!) is { IsCheckout: true }
+            ? $"it is committed without outputs. To execute it: {PublishPrefix} {execution.Name}"
+            : "it has no outputs to compare with. Run all its cells in your editor and save it, or use 'run' instead.";
 
     private static string? CountProblem(Cell cell, int number)
     {

@@ -25,8 +25,8 @@ internal sealed class VerifyRun(string folder, IRunReport report, TextWriter out
     public async Task<int> RunAsync(IReadOnlyList<string> named, CancellationToken cancellationToken)
     {
         var selection = NotebookSelection.Read(named, folder);
-        if (named.Count == 0 && selection.Repository is { IsWorkspace: true })
-            throw new UserException("A workspace starts without outputs to compare with. Name a notebook that you have run and saved.");
+        var inWorkspace = selection.Documents.All(WorkspaceVerification.AppliesTo);
+        var passed = inWorkspace ? "runs" : "as committed";
         var root = selection.Repository?.Notebooks ?? folder;
         var keep = KeepIn is null ? null : OutputPath.Check(Keep, KeepIn, folder);
         if (File.Exists(keep))
@@ -39,17 +39,24 @@ internal sealed class VerifyRun(string folder, IRunReport report, TextWriter out
             if (execution.Executed is { } executed && kept.TryGetValue(execution.Document.Path, out var place))
                 OwnFile.Write(Keep, place, executed.ToJson());
             var found = Verification.Of(execution);
-            report.Finished(execution.Name, found.Count == 0, execution.Duration, found.Count == 0 ? "as committed" : Count(found.Count, "problem"));
+            var note = found.Count == 0 ? passed : Count(found.Count, "problem");
+            report.Finished(execution.Name, found.Count == 0, execution.Duration, note);
             return Task.FromResult(found);
         }, cancellationToken);
         foreach (var line in findings.SelectMany(Told))
             await error.WriteLineAsync(TerminalText.Lines(line));
         var differing = findings.Count(found => found.Count > 0);
-        await output.WriteLineAsync(differing == 0
-            ? $"{Count(findings.Count, "notebook")}: every output is as committed."
-            : $"{differing} of {Count(findings.Count, "notebook")} not as committed.");
+        await output.WriteLineAsync(Summarize(Count(findings.Count, "notebook"), differing, inWorkspace));
         return differing == 0 ? ExitCodes.Success : ExitCodes.Differs;
     }
+
+    private static string Summarize(string notebooks, int failed, bool inWorkspace) => (failed, inWorkspace) switch
+    {
+        (0, true) => $"{notebooks}: every cell runs, and no saved output differs.",
+        (_, true) => $"{failed} of {notebooks} failed.{Environment.NewLine}{WorkspaceVerification.Advice}",
+        (0, false) => $"{notebooks}: every output is as committed.",
+        (_, false) => $"{failed} of {notebooks} not as committed.",
+    };
 
     // By the path below the notebooks. One from elsewhere goes by its name; where another has that already, with the folders
     // before it that tell them apart.

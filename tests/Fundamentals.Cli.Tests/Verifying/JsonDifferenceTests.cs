@@ -17,7 +17,7 @@ public sealed class JsonDifferenceTests
     [InlineData("""{"title":"3 of 9 are lost"}""", """{"title":"4 of 9 are lost"}""", "title", "3 of 9 are lost", "4 of 9 are lost")]
     [InlineData("1", "\"1\"", "its root", "1", "\"1\"")]
     public void First_Different_NamesThePathAndShowsBoth(string committed, string now, string path, string before, string after) =>
-        Assert.Equal($" at {path}:\n    committed: {before}\n    now:       {after}", First(committed, now));
+        Assert.Equal($" at {path}:\n    saved: {before}\n    now:   {after}", First(committed, now));
 
     private static string? First(string committed, string now) => JsonDifference.First("", JsonNode.Parse(committed), JsonNode.Parse(now));
 }

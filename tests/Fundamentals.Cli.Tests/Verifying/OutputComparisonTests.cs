@@ -17,7 +17,7 @@ public sealed class OutputComparisonTests
 
     [Fact]
     public void FirstDifference_FigureThatChanged_NamesThePlaceInIt() => Assert.Equal(
-        "output 1, application/vnd.plotly.v1+json at data[0].y[1]:\n    committed: 2\n    now:       3",
+        "output 1, application/vnd.plotly.v1+json at data[0].y[1]:\n    saved: 2\n    now:   3",
         Difference(new ResultOutput(Picture.ReplaceHtmlIn(Chart())), new ResultOutput(Chart(Figure.Replace("[1,2]", "[1,3]", StringComparison.Ordinal)))));
 
     [Fact]
@@ -49,14 +49,14 @@ public sealed class OutputComparisonTests
 
     public static TheoryData<CellOutput[], CellOutput[], string> Differences => new()
     {
-        { [Printed("a\n1")], [Printed("a\n2")], "output 1, line 2:\n    committed: 1\n    now:       2" },
+        { [Printed("a\n1")], [Printed("a\n2")], "output 1, line 2:\n    saved: 1\n    now:   2" },
         { [Printed("a")], [new StreamOutput(StreamName.Stderr, "a")], "output 1: the file has printed text, but this run produced text on standard error." },
         { [Value("a")], [new DisplayOutput(MimeBundle.FromText("a"))], "output 1: the file has the cell's value, but this run produced a displayed value." },
         { [Printed("a")], [Printed("a"), Value("1")], "output 2, the cell's value, is missing." },
         { [Printed("a"), Value("1")], [Printed("a")], "output 2, the cell's value, is no longer produced." },
         { [Value("1")], [new ResultOutput(As.Html("<b>1</b>"))], "output 1 has no text/html." },
         { [new ResultOutput(As.Html("1"))], [Value("1")], "output 1 has text/html in the file, and none now." },
-        { [new ErrorOutput("E", "m", [])], [new ErrorOutput("E", "n", [])], "output 1 (error), line 2:\n    committed: m\n    now:       n" },
+        { [new ErrorOutput("E", "m", [])], [new ErrorOutput("E", "n", [])], "output 1 (error), line 2:\n    saved: m\n    now:   n" },
     };
 
     [Theory]
@@ -69,7 +69,7 @@ public sealed class OutputComparisonTests
     {
         Assert.Null(OutputComparison.FirstDifference(Cell([Printed("took 3 ms")], "measures"), Cell([Printed("took  12.5 ms")], "measures")));
         Assert.Equal(
-            "output 1, line 1:\n    committed: took # ms\n    now:       took # s",
+            "output 1, line 1:\n    saved: took # ms\n    now:   took # s",
             OutputComparison.FirstDifference(Cell([Printed("took 3 ms")], "measures"), Cell([Printed("took 12.5 s")], "measures")));
     }
 

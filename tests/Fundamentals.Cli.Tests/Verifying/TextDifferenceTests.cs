@@ -16,13 +16,13 @@ public sealed class TextDifferenceTests
     [InlineData("a\n", "a\nb", 2, "(ends here)", "b")]
     [InlineData("a\tb", "a b", 1, "a·b", "a b")]
     public void First_DifferentTexts_NamesTheLineAndShowsBoth(string committed, string now, int line, string before, string after) =>
-        Assert.Equal($" of it, line {line}:\n    committed: {before}\n    now:       {after}", TextDifference.First(" of it", committed, now));
+        Assert.Equal($" of it, line {line}:\n    saved: {before}\n    now:   {after}", TextDifference.First(" of it", committed, now));
 
     [Fact]
     public void First_InALongLine_ShowsWhatIsAroundIt()
     {
         var difference = TextDifference.First("", new string('a', 100) + "1" + new string('b', 100), new string('a', 100) + "2" + new string('b', 100));
 
-        Assert.Equal($", line 1:\n    committed: …{new string('a', 30)}1{new string('b', 49)}…\n    now:       …{new string('a', 30)}2{new string('b', 49)}…", difference);
+        Assert.Equal($", line 1:\n    saved: …{new string('a', 30)}1{new string('b', 49)}…\n    now:   …{new string('a', 30)}2{new string('b', 49)}…", difference);
     }
 }

@@ -38,8 +38,8 @@ public sealed class VerifyCommandTests : IDisposable
         Assert.Equal(
             [
                 "a.ipynb, cell 2: output 1, text/plain, line 1:",
-                "committed: lost 13 of 40",
-                "now:       lost 12 of 40",
+                "saved: lost 13 of 40",
+                "now:   lost 12 of 40",
                 "and 1 more: cell 3",
             ],
             result.ErrorLines);
@@ -49,6 +49,7 @@ public sealed class VerifyCommandTests : IDisposable
     [Fact]
     public async Task Verify_NotExecutedOrOutOfOrderOrFailing_SaysWhatIsWrong()
     {
+        _folder.Write("Fundamentals.sln", "");
         _folder.Write("bare.ipynb", NotebookText.Of(NotebookText.Code("1"), NotebookText.Code("2")));
         await CommitAsync("order.ipynb", NotebookText.Code("1"), NotebookText.Code("2"));
         var order = NotebookDocument.Load(_folder["order.ipynb"]);
@@ -66,6 +67,17 @@ public sealed class VerifyCommandTests : IDisposable
                 "fails.ipynb, when rerun: fails.ipynb, cell 2, line 1: Exception: boom",
             ],
             result.ErrorLines);
+    }
+
+    [Fact]
+    public async Task Verify_NoOutputsOutsideAClone_GivesAdviceThatNeedsNoClone()
+    {
+        _folder.Write("bare.ipynb", NotebookText.Of(NotebookText.Code("1")));
+
+        var result = await CliInProcess.RunAsync(_folder.Path, "verify", "bare.ipynb");
+
+        Assert.Equal(ExitCodes.Differs, result.ExitCode);
+        Assert.EndsWith("in your editor and save it, or use 'run' instead.", Assert.Single(result.ErrorLines));
     }
 
     [Theory]
@@ -144,7 +156,7 @@ public sealed class VerifyCommandTests : IDisposable
 
         var result = await CliInProcess.RunAsync(_folder.Path, "verify", "a.ipynb");
 
-        Assert.Contains("    committed: 1.1 10.1\n    now:       1.1", result.Error, StringComparison.Ordinal);
+        Assert.Contains("    saved: 1.1 10.1\n    now:   1.1", result.Error, StringComparison.Ordinal);
         Assert.Contains("\"10.1\"", marked, StringComparison.Ordinal);
         Assert.Equal(marked, _folder.Read(".progress.json"));
     }

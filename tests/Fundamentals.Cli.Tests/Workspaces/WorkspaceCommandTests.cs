@@ -1,4 +1,6 @@
 using Fundamentals.Cli.Running;
+using Fundamentals.Notebooks.Display;
+using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Cli.Tests.Workspaces;
 
@@ -35,16 +37,55 @@ public sealed class WorkspaceCommandTests : IDisposable
     }
 
     [Theory]
-    [InlineData("run", "#r \".fundamentals/lib/course/Fundamentals.dll\"", "To restore the workspace's libraries, run init again.")]
-    [InlineData("verify", "1 + 1", "Name a notebook that you have run and saved.")]
-    public async Task Command_ThatCannotWorkInAWorkspace_SaysWhatToDo(string verb, string code, string advice)
+    [InlineData("run")]
+    [InlineData("verify")]
+    public async Task Command_InAWorkspaceWithoutItsLibraries_SaysWhatToDo(string verb)
     {
-        WriteWorkspace(code);
+        WriteWorkspace("#r \".fundamentals/lib/course/Fundamentals.dll\"");
 
         var result = await CliInProcess.RunAsync(_folder["my-course"], verb);
 
         Assert.Equal(ExitCodes.BadInput, result.ExitCode);
-        Assert.EndsWith(advice, Assert.Single(result.ErrorLines));
+        Assert.EndsWith("To restore the workspace's libraries, run init again.", Assert.Single(result.ErrorLines));
+    }
+
+    [Fact]
+    public async Task Verify_InANewWorkspace_RunsItsNotebooksAndPasses()
+    {
+        WriteWorkspace("System.IO.File.WriteAllText(\"ran\", \"\");\n1 + 1");
+
+        var result = await CliInProcess.RunAsync(_folder["my-course"], "verify");
+
+        Assert.Equal((ExitCodes.Success, ""), (result.ExitCode, result.Error));
+        Assert.Contains("1 notebook: every cell runs, and no saved output differs.", result.Output);
+        Assert.True(_folder.Has("my-course/ran"));
+    }
+
+    [Fact]
+    public async Task Verify_WorkspaceNotebooksNamedFromTheClone_ReportsOnlyFailuresAndStaleOutputs()
+    {
+        WriteWorkspace("throw new Exception(\"boom\");");
+        var cells = NotebookText.Of(NotebookText.Code("1"), NotebookText.Code("2"), NotebookText.Code("3"));
+        var notebook = NotebookDocument.Load(_folder.Write("my-course/01.ipynb", cells));
+        notebook.WithCells([notebook.Cells[0], Saved(notebook.Cells[1], "2"), Saved(notebook.Cells[2], "4")])
+            .Save(notebook.Path);
+        var (first, second) = (Path.Combine("my-course", "00.ipynb"), Path.Combine("my-course", "01.ipynb"));
+
+        var result = await CliInProcess.RunAsync(_folder.Path, "verify", first, second);
+
+        Assert.Equal(ExitCodes.Differs, result.ExitCode);
+        Assert.Equal(
+            [
+                $"{first}, when rerun: {first}, cell 1, line 1: Exception: boom",
+                $"{second}, cell 3: output, line 1:",
+                "saved: 4",
+                "now:   3",
+            ],
+            result.ErrorLines);
+        Assert.Contains("restart the kernel, run all cells and save", result.Output);
+
+        static Cell Saved(Cell cell, string value) =>
+            cell.WithOutputs([new ResultOutput(MimeBundle.FromText(value))], executionCount: 17);
     }
 
     public void Dispose() => _folder.Dispose();
