@@ -6,8 +6,8 @@ namespace Chapters.Tests;
 
 /// <summary>Chapter 07 quotes failure counts over 1,000 seeds, which take too long for its cells to compute.</summary>
 [Trait("Runs", "InFull")]
-[Collection(Release4e19bcd.Collection)]
-public sealed class ConsensusFailureRateTests(Release4e19bcd release)
+[Collection(Releases.Collection)]
+public sealed class ConsensusFailureRateTests(Releases releases)
 {
     private const string CountFailures = """
         string.Join(" ", new[]
@@ -22,6 +22,7 @@ public sealed class ConsensusFailureRateTests(Release4e19bcd release)
     [Fact]
     public async Task RareBugs_Over1000Seeds_FailAsOftenAsTheChapterSays()
     {
+        var release = releases["4e19bcd"];
         var chapter = NotebookDocument.Load(Book.PathOf("07-consensus.ipynb"));
         var cells = chapter.Cells.ToDictionary(cell => cell.Id!);
         string[] definitions =

@@ -19,22 +19,33 @@ internal static partial class CellResults
         _ => output.ToString(),
     }));
 
+    /// <summary>Returns only the verdicts, such as <c>Solved: C4.1</c>.</summary>
+    public static IEnumerable<string> VerdictsOf(IEnumerable<Cell> cells) =>
+        from cell in cells
+        from bundle in cell.Bundles()
+        from verdict in Verdict().Matches(bundle.Text ?? "")
+        select verdict.Value;
+
     /// <summary>Describes each cell whose results changed, by cell id. Cells that measure the machine are left out.</summary>
     public static Dictionary<string, string> Differences(NotebookDocument released, NotebookDocument executed) =>
-        released.Cells.Zip(executed.Cells)
+        CodeCellsOf(released).Zip(CodeCellsOf(executed))
             .Where(pair => !pair.First.HasTag(OutputComparison.MeasuresTag))
             .Select(pair => (pair.First.Id, Before: Of(pair.First), After: Of(pair.Second)))
             .Where(cell => cell.Before != cell.After)
             .ToDictionary(cell => cell.Id!, cell => $"{cell.Id}:\n{TextDifference.Excerpts(cell.Before, cell.After)}");
 
-    private static string Of(MimeBundle bundle) =>
-        bundle.Data.TryGetValue(MimeBundle.Plotly, out var figure) ? Coordinates(figure) : Of(bundle.Text ?? "");
-
-    private static string Of(string text)
+    /// <summary>Returns the verdicts in a text, or else its numbers and booleans.</summary>
+    public static string Of(string text)
     {
         var verdicts = Verdict().Matches(text);
         return string.Join(' ', (verdicts.Count > 0 ? verdicts : Value().Matches(text)).Select(match => match.Value));
     }
+
+    private static IEnumerable<Cell> CodeCellsOf(NotebookDocument notebook) =>
+        notebook.Cells.Where(cell => cell.Kind == CellKind.Code);
+
+    private static string Of(MimeBundle bundle) =>
+        bundle.Data.TryGetValue(MimeBundle.Plotly, out var figure) ? Coordinates(figure) : Of(bundle.Text ?? "");
 
     // Traces are grouped and ordered by name, so the points are sorted to make the result independent of names.
     private static string Coordinates(JsonNode figure) => string.Join(' ', figure["data"]!.AsArray()
@@ -46,7 +57,7 @@ internal static partial class CellResults
         .Order()
         .Select(value => $"{value:G6}"));
 
-    [GeneratedRegex(@"(Solved|Not solved yet|Not right yet): \d+\.\d+", RegexOptions.ExplicitCapture, 1000)]
+    [GeneratedRegex(@"(Solved|Not solved yet|Not right yet): C?\d+\.\d+", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Verdict();
 
     [GeneratedRegex(@"\d+([.,]\d+)*|\b(True|False)\b", RegexOptions.ExplicitCapture, 1000)]

@@ -1,19 +1,19 @@
 using System.IO.Compression;
+using System.Text.Json.Nodes;
 using Fundamentals.Cli.Executing;
 using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests.Compatibility;
 
 /// <summary>A release (see snapshot.sh), unpacked so that its own setup.csx loads the current libraries.</summary>
-public abstract class Release : IAsyncDisposable
+public class Release : IAsyncDisposable
 {
-    private readonly TemporaryFolder _folder = new();
+    private readonly TemporaryFolder _folder;
     private readonly NotebookWorker _worker;
 
-    protected Release(string commit)
+    internal Release(string commit)
     {
-        var snapshot = PathOf($"{commit}.zip");
-        ZipFile.ExtractToDirectory(snapshot, _folder.Path);
+        _folder = Unpack(commit);
 
         const string libraries = "artifacts/bin/Fundamentals.Exercises";
         Directory.CreateDirectory(_folder[libraries]);
@@ -30,6 +30,18 @@ public abstract class Release : IAsyncDisposable
 
     /// <summary>Gets the path of a file next to the snapshots.</summary>
     public static string PathOf(string file) => Path.Combine(Book.Root, "tests", "Chapters.Tests", "Compatibility", file);
+
+    /// <summary>Reads a sample from capture-browser.mjs.</summary>
+    public static JsonNode ReadSample(string commit, string name) =>
+        JsonNode.Parse(File.ReadAllText(PathOf($"{commit}.{name}.json")))!;
+
+    /// <summary>Unpacks a snapshot into a folder that the caller may change, and must dispose.</summary>
+    internal static TemporaryFolder Unpack(string commit)
+    {
+        var folder = new TemporaryFolder();
+        ZipFile.ExtractToDirectory(PathOf($"{commit}.zip"), folder.Path);
+        return folder;
+    }
 
     public NotebookDocument Load(string name) => NotebookDocument.Load(_folder[$"notebooks/{name}.ipynb"]);
 
@@ -48,6 +60,21 @@ public abstract class Release : IAsyncDisposable
         return execution.Executed!;
     }
 
+    /// <summary>
+    /// Gets a released notebook with the outputs that it has on the current libraries. If its code hasn't changed since,
+    /// it needn't run again, because <c>verify</c> checks the current notebook's committed outputs.
+    /// </summary>
+    public async Task<NotebookDocument> WithCurrentOutputsAsync(string name)
+    {
+        var (released, current) = (Load(name), NotebookDocument.Load(Book.PathOf($"{name}.ipynb")));
+        var isUnchanged = _folder.Read("notebooks/setup.csx") == _folder.Read("current/setup.csx")
+            && CodeOf(released).SequenceEqual(CodeOf(current));
+        return isUnchanged ? current : await RunAsync(released);
+
+        static IEnumerable<string> CodeOf(NotebookDocument notebook) =>
+            notebook.Cells.Where(cell => cell.Kind == CellKind.Code).Select(cell => cell.Source);
+    }
+
     public async ValueTask DisposeAsync()
     {
         await _worker.DisposeAsync();
@@ -56,27 +83,10 @@ public abstract class Release : IAsyncDisposable
     }
 }
 
-public sealed class Release4e19bcd() : Release("4e19bcd")
-{
-    public const string Collection = "Release 4e19bcd";
-
-    public static TheoryData<string> Chapters => Sweep.IsWhole
-        ?
-        [
-            "00-start-here", "01-fallacies", "02-cap", "03-pacelc", "04-consistency-models", "05-clocks",
-            "06-replication", "07-consensus", "08-failure-modes", "09-byzantine", "10-partitioning", "12-messages",
-            "13-staying-up", "14-observability",
-        ]
-        : ["00-start-here", "07-consensus"];
-}
-
 public sealed class Release953787d() : Release("953787d")
 {
     public const string Collection = "Release 953787d";
 }
-
-[CollectionDefinition(Release4e19bcd.Collection)]
-public sealed class Release4e19bcdDefinition : ICollectionFixture<Release4e19bcd>;
 
 [CollectionDefinition(Release953787d.Collection)]
 public sealed class Release953787dDefinition : ICollectionFixture<Release953787d>;

@@ -1,13 +1,14 @@
 namespace Chapters.Tests.Compatibility;
 
 /// <summary>No library loses a public member or renames a parameter, according to the .NET SDK's ApiCompat.</summary>
-[Collection(Release4e19bcd.Collection)]
-public sealed class ReleasedApiTests(Release4e19bcd release)
+[Collection(Releases.Collection)]
+public sealed class ReleasedApiTests(Releases releases)
 {
-    [Fact]
-    public async Task Libraries_ComparedWithTheRelease_KeepEveryPublicMember()
+    [Theory]
+    [MemberData(nameof(Releases.All), MemberType = typeof(Releases))]
+    public async Task Libraries_ComparedWithTheRelease_KeepEveryPublicMember(string commit)
     {
-        var released = Directory.GetFiles(release.ApiFolder);
+        var released = Directory.GetFiles(releases[commit].ApiFolder);
 
         var (exitCode, report) = await ApiCompat.CompareAsync(released, released.Select(ApiCompat.CurrentBuildOf));
 
@@ -19,7 +20,7 @@ public sealed class ReleasedApiTests(Release4e19bcd release)
     [Fact]
     public async Task Comparison_WhenAMemberIsMissing_FailsAndNamesIt()
     {
-        var released = Path.Combine(release.ApiFolder, "Fundamentals.dll");
+        var released = Path.Combine(releases["4e19bcd"].ApiFolder, "Fundamentals.dll");
 
         var (exitCode, report) = await ApiCompat.CompareAsync([ApiCompat.CurrentBuildOf(released)], [released]);
 

@@ -1,28 +1,52 @@
 using System.Text.RegularExpressions;
+using Fundamentals.Book.Pages;
 using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests.Compatibility;
 
 /// <summary>Notebooks and answers written against a release keep working.</summary>
-[Collection(Release4e19bcd.Collection)]
+[Collection(Releases.Collection)]
 [Trait("Runs", "InCi")]
-public sealed partial class ReleasedNotebookTests(Release4e19bcd release)
+public sealed partial class ReleasedNotebookTests(Releases releases)
 {
-    [Theory]
-    [MemberData(nameof(Release4e19bcd.Chapters), MemberType = typeof(Release4e19bcd))]
-    public Task Chapter_OnCurrentLibraries_GivesTheSameResults(string chapter) => AssertSameResultsAsync(chapter);
+    public static TheoryData<string, string> Chapters =>
+        Releases.NotebooksIn("", ("4e19bcd", "00-start-here"), ("4e19bcd", "07-consensus"));
+
+    public static TheoryData<string, string> Challenges =>
+        Releases.NotebooksIn("challenges/", ("a566b0b", "challenges/1-unique-ids"));
 
     [Theory]
-    [MemberData(nameof(Release4e19bcd.Chapters), MemberType = typeof(Release4e19bcd))]
-    public Task Solutions_OnCurrentLibraries_GiveTheSameResults(string chapter) =>
-        AssertSameResultsAsync($"solutions/{chapter}");
+    [MemberData(nameof(Chapters))]
+    public Task Chapter_OnCurrentLibraries_GivesTheSameResults(string commit, string chapter) =>
+        AssertSameResultsAsync(releases[commit], chapter);
 
     [Theory]
-    [MemberData(nameof(Release4e19bcd.Chapters), MemberType = typeof(Release4e19bcd))]
-    public async Task SavedAnswers_InTheCurrentChapter_CompileAndPass(string chapter)
+    [MemberData(nameof(Chapters))]
+    public Task Solutions_OnCurrentLibraries_GiveTheSameResults(string commit, string chapter) =>
+        AssertSameResultsAsync(releases[commit], Book.SolutionsOf(chapter));
+
+    // A tester may gain scenarios, which changes everything that it prints except the verdict.
+    [Theory]
+    [MemberData(nameof(Challenges))]
+    public async Task ChallengeAndSolutions_OnCurrentTesters_GetTheSameVerdicts(string commit, string challenge)
     {
+        foreach (var name in new[] { challenge, Book.SolutionsOf(challenge) })
+        {
+            var executed = await releases[commit].WithCurrentOutputsAsync(name);
+
+            var expected = CellResults.VerdictsOf(releases[commit].Load(name).Cells).ToList();
+            Assert.NotEmpty(expected);
+            Assert.Equal(expected, CellResults.VerdictsOf(executed.Cells));
+        }
+    }
+
+    [Theory]
+    [MemberData(nameof(Chapters))]
+    public async Task SavedAnswers_InTheCurrentChapter_CompileAndPass(string commit, string chapter)
+    {
+        var release = releases[commit];
         var stubs = release.Load(chapter).Cells.Where(cell => cell.HasTag("exercise")).ToDictionary(cell => cell.Id!);
-        var solutions = release.Load($"solutions/{chapter}");
+        var solutions = release.Load(Book.SolutionsOf(chapter));
         var current = NotebookDocument.Load(Book.PathOf($"{chapter}.ipynb"));
 
         // The released stub runs too, because it may use names that only the chapter declares.
@@ -33,30 +57,47 @@ public sealed partial class ReleasedNotebookTests(Release4e19bcd release)
         var expected = Enumerable.Range(1, stubs.Count).Select(number => $"Solved: {int.Parse(chapter[..2])}.{number}");
         var answers = executed.Cells.Where(cell => CheckCall().IsMatch(cell.Source) && !cell.HasTag("exercise"));
         Assert.NotEmpty(stubs);
-        Assert.Equal(expected, answers.Select(CellResults.Of));
+        Assert.Equal(expected, CellResults.VerdictsOf(answers));
+    }
+
+    // The skeleton has the same class and constructor as a reader's node, and takes much less time to check.
+    [Theory]
+    [MemberData(nameof(Challenges))]
+    [Trait("Runs", "InFull")]
+    public async Task SavedNode_InTheCurrentChallenge_FitsEveryStage(string commit, string challenge)
+    {
+        var release = releases[commit];
+        var released = release.Load(challenge).Cells;
+        var node = released.Single(cell => cell.HasTag(WorkData.NodeTag));
+        var current = NotebookDocument.Load(Book.PathOf($"{challenge}.ipynb"));
+
+        var restored = current.WithCells(current.Cells.Select(cell => cell.HasTag(WorkData.NodeTag) ? node : cell));
+        var executed = await release.RunAsync(release.SaveWithCurrentSetup(restored, "challenges"));
+
+        Assert.Empty(CellResults.VerdictsOf(released).Except(CellResults.VerdictsOf(executed.Cells)));
     }
 
     // The live book stores edits and guesses by file name and cell id.
-    [Fact]
-    public void Notebooks_OfTheRelease_KeepTheirFileNamesAndCellIds()
+    [Theory]
+    [InlineData("4e19bcd", 36)]
+    [InlineData("a566b0b", 54)]
+    public void Notebooks_OfTheRelease_KeepTheirFileNamesAndCellIds(string commit, int count)
     {
-        var files = Directory.GetFiles(release.NotebookFolder, "*.ipynb", SearchOption.AllDirectories);
+        var folder = releases[commit].NotebookFolder;
+        var files = Directory.GetFiles(folder, "*.ipynb", SearchOption.AllDirectories);
 
-        Assert.Equal(36, files.Length);
+        Assert.Equal(count, files.Length);
         Assert.All(files, file =>
-            Assert.Empty(CellsOf(file).Except(CellsOf(Book.PathOf(Path.GetRelativePath(release.NotebookFolder, file))))));
+            Assert.Empty(CellsOf(file).Except(CellsOf(Book.PathOf(Path.GetRelativePath(folder, file))))));
 
         static IEnumerable<(string?, CellKind)> CellsOf(string file) =>
             NotebookDocument.Load(file).Cells.Select(cell => (cell.Id, cell.Kind));
     }
 
-    private async Task AssertSameResultsAsync(string name)
+    private static async Task AssertSameResultsAsync(Release release, string name)
     {
-        var released = release.Load(name);
+        var differences = CellResults.Differences(release.Load(name), await release.WithCurrentOutputsAsync(name));
 
-        var executed = await release.RunAsync(released);
-
-        var differences = CellResults.Differences(released, executed);
         Assert.True(differences.Count == 0, string.Join('\n', differences.Values));
     }
 

@@ -1,30 +1,77 @@
 #!/usr/bin/env bash
-# Usage: snapshot.sh COMMIT
-# Writes COMMIT.zip next to this script: that release's notebooks (without images) and reference assemblies.
+# Usage: snapshot.sh COMMIT [CHECKOUT]
+# Writes COMMIT.zip next to this script: that release's notebooks (without images) and reference assemblies, and for a
+# release with `init` also its help texts, a learner's workspace and the front page of its book.
 # If COMMIT.moves exists, the types in the assemblies are moved to the namespaces that it lists.
+# CHECKOUT is a checkout of COMMIT to build in, which is quicker than building from scratch.
 # The snapshot is committed so that the tests also work in shallow clones and source archives. Needs jq and zip.
 set -euo pipefail
-commit=${1:?Usage: snapshot.sh COMMIT}
+commit=${1:?Usage: snapshot.sh COMMIT [CHECKOUT]}
 here=$(cd "$(dirname "$0")" && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-mkdir "$work/release"
+mkdir -p "$work/release" "$work/snapshot/api"
 git -C "$here/../../.." archive "$commit" | tar -x -C "$work/release"
-cd "$work/release"
+checkout=$(cd "${2:-$work/release}" && pwd)
+[ $# -eq 1 ] || git -C "$checkout" diff --stat --exit-code "$commit" -- . ':!tests'
+cd "$work/snapshot"
 
-mkdir api
+build() { dotnet build "$checkout/src/$1" -c Release -p:RunAnalyzers=false -p:BuildRoot="$checkout/artifacts/"; }
+cli() { dotnet "$checkout/artifacts/bin/Fundamentals.Cli/Fundamentals.Cli.dll" "$@"; }
+
+# Puts a solution's code into a cell of the workspace, and runs that notebook in place, which also saves the progress.
+solve() {
+    local notebook=$work/workspace/$1 cell=$2 solution=$3
+    jq --arg cell "$cell" --arg solution "$solution" --slurpfile solutions "$(dirname "$notebook")/solutions/${1##*/}" \
+        '(.cells[] | select(.id == $cell)).source = ($solutions[0].cells[] | select(.id == $solution)).source' \
+        "$notebook" >"$work/edited"
+    mv "$work/edited" "$notebook"
+    jq -cn --arg path "$notebook" '{Notebook: $path, Result: $path, RecordsMutations: false}' |
+        cli execute | grep -x 'ended: null'
+}
+
+capture_workspace() {
+    cli init "$work/workspace"
+    solve 00-start-here.ipynb ex1-stub ex1-solution
+    solve challenges/1-unique-ids.ipynb node stage1-solution
+    echo "My notes" >>"$work/workspace/README.md"
+    # A few untouched files stand for the rest, which would take megabytes.
+    mkdir workspace
+    tar -c -C "$work/workspace" .fundamentals/workspace.json {.,challenges}/.progress.json README.md setup.csx \
+        00-start-here.ipynb 07-consensus.ipynb challenges/1-unique-ids.ipynb docs/glossary.md | tar -x -C workspace
+}
+
+capture_help() {
+    mkdir help
+    for verb in $(cli --help | sed -n '/^Commands:/,$ s/^  \([a-z-]*\).*/\1/p'); do
+        cli "$verb" --help >"help/$verb.txt"
+    done
+}
+
+capture_front_page() {
+    cli run "$checkout/notebooks/00-start-here.ipynb" --no-execute --output "$work/book"
+    mkdir book
+    tar -c -C "$work/book" index.html assets/{book.css,book.js,page.js,settings.js} | tar -x -C book
+}
+
 for library in Fundamentals Fundamentals.{Charts,Integrations,Exercises,Labs,Notebooks}; do
-    [ -d "src/$library" ] || continue # Release 953787d has no labs.
-    dotnet build "src/$library" -c Release -p:RunAnalyzers=false -p:BuildRoot="$PWD/artifacts/"
-    cp "artifacts/obj/$library/Release/ref/$library.dll" api/
+    [ -d "$checkout/src/$library" ] || continue # Release 953787d has no labs.
+    build "$library"
+    cp "$checkout/artifacts/obj/$library/Release/ref/$library.dll" api/
 done
 if [ -f "$here/$commit.moves" ]; then
     cp "$here/move-types.cs.txt" "$work/move-types.cs"
-    (cd "$work" && dotnet run move-types.cs "$here/$commit.moves" release/api)
+    (cd "$work" && dotnet run move-types.cs "$here/$commit.moves" snapshot/api)
 fi
-for notebook in notebooks/*.ipynb notebooks/*/*.ipynb; do
-    jq -c 'del(.cells[].outputs[]?.data["image/png", "text/html"]?)' "$notebook" >stripped
-    mv stripped "$notebook"
+cp -r "$work/release/notebooks" .
+find notebooks -name '*.ipynb' | while read -r notebook; do
+    jq -c 'del(.cells[].outputs[]?.data["image/png", "text/html"]?)' "$work/release/$notebook" >"$notebook"
 done
+if [ -f "$checkout/src/Fundamentals.Cli/Commands/InitCommand.cs" ]; then
+    build Fundamentals.Cli
+    capture_help
+    capture_workspace
+    capture_front_page
+fi
 rm -f "$here/$commit.zip"
-zip -q -r -9 -X "$here/$commit.zip" api notebooks
+zip -q -r -9 -X "$here/$commit.zip" ./*

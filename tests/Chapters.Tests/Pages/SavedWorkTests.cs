@@ -14,10 +14,9 @@ public sealed class SavedWorkTests(LiveBook book)
     public async Task Work_SavedByRelease4e19bcd_IsOfferedNextToTheNewCell()
     {
         var open = await book.OpenAsync();
-        var saved = await File.ReadAllTextAsync(
-            Release.PathOf("4e19bcd.storage.json"), TestContext.Current.CancellationToken);
-        await open.Page.EvaluateAsync(
-            "json => { Object.assign(localStorage, JSON.parse(json), { predict: 'on' }); }", saved);
+        var saved = Release.ReadSample("4e19bcd", "storage");
+        saved["predict"] = "on";
+        await open.ReplaceStorageAsync(saved);
 
         await open.ReopenAsync();
 

@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Fundamentals.Notebooks.Documents;
 using Microsoft.Playwright;
 
@@ -62,6 +63,10 @@ internal static class WorkPage
         var notebook = NotebookDocument.Load(await open.DownloadAsync("Download as a notebook"));
         return [.. notebook.Cells.Select(cell => cell.Source)];
     }
+
+    /// <summary>Replaces everything in the origin's local storage with the entries of a JSON object.</summary>
+    public static Task ReplaceStorageAsync(this OpenPage open, JsonNode entries) => open.Page.EvaluateAsync(
+        "json => { localStorage.clear(); Object.assign(localStorage, JSON.parse(json)); }", entries.ToJsonString());
 
     /// <summary>Gets the saved edits, guesses and progress as text.</summary>
     public static Task<string> StoredWorkAsync(this OpenPage open) => open.Page.EvaluateAsync<string>(

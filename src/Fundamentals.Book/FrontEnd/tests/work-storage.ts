@@ -1,4 +1,14 @@
+import { readFileSync } from "node:fs";
 import type { Backend } from "../saved-work/data/records";
+
+/** The text of a sample that was captured from a release in Chromium, such as "a566b0b.storage". */
+export function readSample(name: string): string {
+  return readFileSync(new URL(`../../../../tests/Chapters.Tests/Compatibility/${name}.json`, import.meta.url), "utf8");
+}
+
+export function storageOf(commit: string): Record<string, string> {
+  return JSON.parse(readSample(`${commit}.storage`)) as Record<string, string>;
+}
 
 /** Local storage with a quota, in characters. Two stores on one instance behave like two tabs. */
 export class FakeStorage implements Backend {

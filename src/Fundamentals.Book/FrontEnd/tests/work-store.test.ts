@@ -1,10 +1,9 @@
 import assert from "node:assert/strict";
-import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { migrateBook, migratePage } from "../saved-work/data/migration";
 import { activeEdit, type CellWork, compact, merge, unresolved, withChoice, withCode } from "../saved-work/data/model";
 import { Store } from "../saved-work/data/store";
-import { FakeStorage } from "./work-storage";
+import { FakeStorage, storageOf } from "./work-storage";
 
 const PAGE = "00-start-here.html";
 const oldBase = { hash: "h1", code: "old book" };
@@ -13,9 +12,7 @@ const edited = (code: string): CellWork => ({ edit: { code, base } });
 const codesOf = (work: CellWork): string[] => [work.edit ?? [], work.alternatives ?? []].flat().map(({ code }) => code);
 
 // Captured from Chromium after using that release's own scripts on chapters 00 and 04.
-const released = JSON.parse(readFileSync(
-  new URL("../../../../tests/Chapters.Tests/Compatibility/4e19bcd.storage.json", import.meta.url), "utf8",
-)) as Record<string, string>;
+const released = storageOf("4e19bcd");
 
 test("an edit of a cell that has since changed is offered but not used", () => {
   const work = { edit: { code: "mine", base: oldBase } };

@@ -1,0 +1,134 @@
+// Usage: node capture-browser.mjs COMMIT BOOK_URL
+// Uses a release's book as a reader would, and writes what it stored and shared next to this script:
+// COMMIT.storage.json, COMMIT.export.json and COMMIT.links.json. Serve the release first, and build Chapters.Tests,
+// which brings Playwright. Set CHROMIUM if the browser isn't /usr/bin/chromium.
+import { writeFileSync } from "node:fs";
+import { fileURLToPath } from "node:url";
+import { chromium } from "../../../artifacts/bin/Chapters.Tests/.playwright/package/index.mjs";
+
+const [commit, book] = process.argv.slice(2);
+if (!book) throw new Error("Usage: node capture-browser.mjs COMMIT BOOK_URL");
+
+const HELPER = "// Qui a perdu ça? ✓\nbool IsDrop(TraceEvent e) => e.Kind == TraceKind.Drop;";
+const answerWith = (filter) => `IEnumerable<string> Find(Trace trace) =>
+    trace.Events.Where(${filter}).Select(e => e.Message!.To);
+
+Chapter00.DroppedMessages.Check(Find)`;
+
+const browser = await chromium.launch({
+  executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
+  args: ["--disable-background-networking"],
+});
+// With reduced motion, the playground moves only when it is told to.
+const page = await browser.newPage({ reducedMotion: "reduce" });
+page.setDefaultTimeout(600_000);
+
+const button = (name) => page.getByRole("button", { name, exact: true });
+const cell = (key) => page.locator(`.cell[data-key="${key}"]`);
+const pathOf = (name) => fileURLToPath(new URL(`${commit}.${name}.json`, import.meta.url));
+const save = (name, value) => writeFileSync(pathOf(name), `${JSON.stringify(value, null, 1)}\n`);
+
+async function open(address) {
+  await page.goto("about:blank");
+  await page.goto(new URL(address, book).href);
+  await page.locator("html[data-ready=true]").waitFor({ state: "attached" });
+}
+
+async function edit(key, code) {
+  if (await cell(key).locator(".cm-content").count() === 0) await cell(key).locator(".edit").click();
+  await cell(key).locator(".cm-content").fill(code);
+}
+
+async function solve(key) {
+  await cell(key).locator(".run").click();
+  await cell(key).locator(".outputs").getByText("✔ Solved").waitFor();
+}
+
+async function solveStage() {
+  await open("challenges/solutions/1-unique-ids.html");
+  const solution = await cell("stage1-solution").locator(".code > pre code").textContent();
+  await open("challenges/1-unique-ids.html");
+  await edit("node", solution.slice(0, solution.lastIndexOf("Challenge1.")).trim());
+  await solve("stage1-check");
+}
+
+async function guess() {
+  await cell("first-failure").locator(".picks").getByText("2 books").click();
+  await cell("heal").locator(".guess input").fill("Still <b>one</b> book, “I think”");
+  await cell("heal").locator(".guess input").press("Enter");
+  await cell("race").locator(".guess .show").click();
+  await cell("again-seen").locator(".picks").getByText("1 or 2 books, alternating").click();
+}
+
+/** The shared answer needs an added cell, so the link holds both kinds of cell. */
+async function shareAnswer() {
+  await cell("trace").locator(".add-cell").click();
+  await page.locator(".added .cm-content:focus").fill(HELPER);
+  await edit("ex1-stub", answerWith("IsDrop"));
+  await cell("ex1-stub").locator(".share").click();
+  const link = await page.locator(".share-link input").inputValue();
+  return { link: link.slice(book.length), code: [HELPER, answerWith("IsDrop")] };
+}
+
+async function keepBothAnswers(link) {
+  await edit("ex1-stub", answerWith("e => IsDrop(e)"));
+  await open(link);
+  await button("Try it").click();
+  await button("Keep a copy").click();
+}
+
+async function changeSettingsAndExport() {
+  await page.locator("#summary").evaluate((heading) => heading.scrollIntoView({ behavior: "instant" }));
+  await page.evaluate(async () => {
+    while (window.book.work.store.bookmark.anchor !== "summary") await new Promise(requestAnimationFrame);
+  });
+  await open("index.html");
+  await page.locator("button.theme").click();
+  await page.evaluate(() => window.book.setAsking(false));
+  await button("Your work").click();
+  const [download] = await Promise.all([page.waitForEvent("download"), button("Export all work").click()]);
+  await download.saveAs(pathOf("export"));
+}
+
+async function openPlayground(fragment) {
+  await open(`playground.html#${fragment}`);
+  await page.locator("[data-state=ready]:not(.opening)").waitFor();
+}
+
+/** Takes every kind of action that the system offers, and records what the link then shows. */
+async function play(fragment) {
+  await openPlayground(fragment);
+  // After a step, an action no longer starts the playback.
+  await button("Step").click();
+  const actions = "Write Slow Partition Write Read Crash Add Write Rejoin Heal Restart Remove Read".split(" ");
+  for (const [index, action] of actions.entries()) {
+    const choices = await page.locator(".pg-controls").getByRole("button", { name: new RegExp(`^${action} `) }).all();
+    await choices[index % choices.length]?.click();
+    for (let step = 0; step < 4; step++) await button("Step").click();
+  }
+  await button("Share").click();
+  const link = new URL(await page.locator(".pg-dialog input").inputValue()).hash.slice(1);
+  await openPlayground(link);
+  const values = await page.locator(".pg-node .value").allTextContents();
+  const log = await page.locator(".pg-log li").allTextContents();
+  return { link, values, log };
+}
+
+await solveStage();
+await open("00-start-here.html");
+await guess();
+const shared = await shareAnswer();
+await keepBothAnswers(shared.link);
+await solve("ex1-stub");
+await edit("task-1-make", "var built = \"by me\";");
+await changeSettingsAndExport();
+save("storage", await page.evaluate(() => Object.fromEntries(Object.entries(localStorage).sort())));
+
+await openPlayground("");
+const menu = await page.locator(".pg-toolbar option").evaluateAll((options) => options.map(({ value }) => value));
+const playground = {};
+for (const fragment of [menu[0], ...menu.filter((value) => value.startsWith("preset="))]) {
+  playground[fragment] = await play(fragment);
+}
+save("links", { cell: shared, playground });
+await browser.close();
