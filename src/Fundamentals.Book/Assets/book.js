@@ -35,8 +35,7 @@
     const name = () => { button.textContent = isDark() ? "Light" : "Dark"; };
     button.setAttribute("aria-label", "Switch between light and dark mode");
     button.addEventListener("click", () => {
-      root.dataset.theme = isDark() ? "light" : "dark";
-      try { localStorage.setItem("theme", root.dataset.theme); } catch { /* Some browsers keep nothing for files. */ }
+      window.changeSetting("theme", isDark() ? "light" : "dark");
       announceTheme();
     });
     window.addEventListener("themechange", name);

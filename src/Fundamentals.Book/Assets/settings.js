@@ -4,11 +4,32 @@
 // empty storage, of which it keeps nothing.
 {
   const page = document.documentElement.dataset;
+  const version = 1;
+  // Copies of the book on one origin share local storage, so the key names this copy's folder.
+  const key = `settings ${new URL("..", document.currentScript.src).pathname}`;
+  const read = () => {
+    try {
+      return JSON.parse(localStorage.getItem(key)) ?? {};
+    } catch {
+      return {};
+    }
+  };
+
   page.predict = "on";
   try {
-    page.theme = localStorage.getItem("theme") ?? "";
-    page.predict = localStorage.getItem("predict") ?? "on";
+    const own = read().version === version ? read() : {};
+    // Releases up to a566b0b save each setting for the whole origin, which applies until the reader changes it here.
+    page.theme = own.theme ?? localStorage.getItem("theme") ?? "";
+    page.predict = own.predict ?? localStorage.getItem("predict") ?? "on";
   } catch { /* Some browsers keep nothing for files. */ }
+
+  window.changeSetting = (name, value) => {
+    page[name] = value;
+    if (read().version > version) return;
+    try {
+      localStorage.setItem(key, JSON.stringify({ ...read(), version, [name]: value }));
+    } catch { /* Without storage, the setting applies to this page only. */ }
+  };
 
   // A file opened from disk may start no engine: there the page stays as it is on paper.
   if ("live" in document.currentScript.dataset && location.protocol !== "file:") page.live = "idle";

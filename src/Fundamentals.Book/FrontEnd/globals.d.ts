@@ -11,6 +11,8 @@ interface Book {
 
 interface Window {
   book: Book;
+  /** Applies a setting to the page, and saves it for this copy of the book. See Assets/settings.js. */
+  changeSetting(name: "theme" | "predict", value: string): void;
   /** Draws the charts in an element that aren't folded or drawn yet. Only pages with charts have it. */
   drawCharts?(place: Element): Promise<void>;
 }

@@ -177,11 +177,11 @@ public sealed class SavedWorkTests(LiveBook book)
         await open.EditCellAsync(Exercise, "solve 0.1");
         await open.RunCellAsync(Exercise);
 
-        await ResetAsync(open, "Reset this page");
+        await open.ResetAsync("Reset this page");
         await Expect(open.Code(Exercise)).ToContainTextAsync("throw new NotSolvedException();");
         await Expect(open.Outputs(Exercise)).ToContainTextAsync("Solved earlier");
 
-        await ResetAsync(open, "Reset exercise progress");
+        await open.ResetAsync("Reset exercise progress");
         await Expect(open.Outputs(Exercise)).ToContainTextAsync("Not solved yet");
     }
 
@@ -190,13 +190,7 @@ public sealed class SavedWorkTests(LiveBook book)
     public async Task Storage_Full_SaysSoAndTheExportRestoresTheWork()
     {
         var open = await book.OpenAsync();
-        await open.Page.EvaluateAsync("""
-            () => {
-              for (let size = 1 << 22, key = 0; size > 0;) {
-                try { localStorage.setItem(key++, "x".repeat(size)); } catch { size >>= 1; }
-              }
-            }
-            """);
+        await open.FillStorageAsync();
 
         await open.EditCellAsync("messages", "int unsaved;");
 
@@ -242,13 +236,5 @@ public sealed class SavedWorkTests(LiveBook book)
 
         await Expect(open.Page.Locator(".added .cm-content")).ToBeFocusedAsync();
         await Expect(open.Page.GetByText("Ann still sees one book.")).ToBeVisibleAsync();
-    }
-
-    private static async Task ResetAsync(OpenPage open, string button)
-    {
-        await open.Page.Locator(".opener").ClickAsync();
-        await open.ConfirmAsync(button);
-        await Expect(open.Page.Locator("#work")).ToBeHiddenAsync();
-        await open.ReadyAsync();
     }
 }

@@ -48,6 +48,15 @@ internal static class WorkPage
         await click;
     }
 
+    /// <summary>Chooses a reset from the menu, and waits for the page to reload.</summary>
+    public static async Task ResetAsync(this OpenPage open, string button)
+    {
+        await open.Page.Locator(".opener").ClickAsync();
+        await open.ConfirmAsync(button);
+        await Assertions.Expect(open.Page.Locator("#work")).ToBeHiddenAsync();
+        await open.ReadyAsync();
+    }
+
     /// <summary>Chooses a download from the menu, and returns the file's path.</summary>
     public static async Task<string> DownloadAsync(this OpenPage open, string button)
     {
@@ -67,6 +76,14 @@ internal static class WorkPage
     /// <summary>Replaces everything in the origin's local storage with the entries of a JSON object.</summary>
     public static Task ReplaceStorageAsync(this OpenPage open, JsonNode entries) => open.Page.EvaluateAsync(
         "json => { localStorage.clear(); Object.assign(localStorage, JSON.parse(json)); }", entries.ToJsonString());
+
+    public static Task FillStorageAsync(this OpenPage open) => open.Page.EvaluateAsync("""
+        () => {
+          for (let size = 1 << 22, key = 0; size > 0;) {
+            try { localStorage.setItem(key++, "x".repeat(size)); } catch { size >>= 1; }
+          }
+        }
+        """);
 
     /// <summary>Gets the saved edits, guesses and progress as text.</summary>
     public static Task<string> StoredWorkAsync(this OpenPage open) => open.Page.EvaluateAsync<string>(

@@ -52,6 +52,14 @@ public sealed class WrittenBook : IAsyncLifetime
         return open;
     }
 
+    /// <summary>Writes the book, and opens a blank tab in a new browser profile, which the caller disposes.</summary>
+    public async Task<OpenPage> NewVisitorAsync()
+    {
+        Chromium.Require();
+        await WriteAsync();
+        return await OpenPage.OfAsync((await _page.Value).Page.Context.Browser!);
+    }
+
     public ValueTask InitializeAsync() => ValueTask.CompletedTask;
 
     public async ValueTask DisposeAsync()

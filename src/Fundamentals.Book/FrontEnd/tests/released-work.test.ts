@@ -19,6 +19,7 @@ for (const commit of ["a566b0b"]) {
   test(`the storage of release ${commit} opens whole`, () => {
     const store = new Store(new FakeStorage(storageOf(commit)), "/");
 
+    store.migrateProgress();
     migrateBook(store);
 
     assert.deepEqual(contentOf(store), { solved, cells, bookmark });

@@ -92,10 +92,11 @@ for (const [json, problem] of [
 }
 
 test("progress from a newer edition is left untouched", () => {
-  const items = { progress: JSON.stringify('{"version":2,"solved":["0.1"]}') };
+  const items = { "progress /": '{"version":2,"solved":["0.1"]}', progress: released.progress! };
   const storage = new FakeStorage(items);
   const store = new Store(storage, "/");
 
+  store.migrateProgress();
   store.markSolved(["0.2"]);
   assert.deepEqual(store.solved, ["0.2"]);
   store.resetProgress();

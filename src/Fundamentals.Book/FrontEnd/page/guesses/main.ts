@@ -6,12 +6,7 @@ const root = document.documentElement;
 const predictions = [...document.querySelectorAll<HTMLFormElement>("form.guess")].map((form) => new Prediction(form));
 
 function setAsking(isOn: boolean): void {
-  root.dataset.predict = isOn ? "on" : "off";
-  try {
-    localStorage.setItem("predict", root.dataset.predict);
-  } catch {
-    // Without storage, the setting applies to this page only.
-  }
+  window.changeSetting("predict", isOn ? "on" : "off");
 }
 
 /** An empty guess means that the reader skipped the question. */

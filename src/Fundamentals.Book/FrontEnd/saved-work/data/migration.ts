@@ -1,4 +1,4 @@
-// Converts the unversioned records of release 4e19bcd. Its "progress", "theme" and "predict" keys are still in use.
+// Converts the unversioned records of release 4e19bcd.
 import { type CellWork, code, merge } from "./model";
 import { entries, number, type Parser, text } from "./shape";
 import type { Store } from "./store";
@@ -9,6 +9,9 @@ const OLD_RECORDS: Record<string, Parser<CellWork>> = {
   guesses: (value, path) => ({ guess: text(value, path) }),
   times: (value, path) => ({ milliseconds: number(value, path) }),
 };
+
+// That release has pages only in these folders. Any other folder holds another copy, which still needs its records.
+const OLD_PAGE = /^(solutions\/|labs\/)?[^/]+$/;
 
 /** Converts one page's records. An old key is removed only after everything in it has been written to storage. */
 export function migratePage(store: Store, pathname: string): void {
@@ -26,7 +29,9 @@ export function migratePage(store: Store, pathname: string): void {
 /** Converts the records of every page, including those that the reader hasn't opened in this edition. */
 export function migrateBook(store: Store): void {
   const keys = Object.keys(OLD_RECORDS).flatMap((kind) => store.records.keys(`${kind} ${store.root}`));
-  for (const pathname of new Set(keys.map((key) => key.slice(key.indexOf(" ") + 1)))) migratePage(store, pathname);
+  for (const pathname of new Set(keys.map((key) => key.slice(key.indexOf(" ") + 1)))) {
+    if (OLD_PAGE.test(pageOf(store.root, pathname))) migratePage(store, pathname);
+  }
 }
 
 /** A page's path within the book. Some hosts serve pages without their extension. */

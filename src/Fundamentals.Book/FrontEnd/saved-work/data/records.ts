@@ -73,6 +73,11 @@ export class Records {
     for (const [other, waiting] of [...this.#waiting]) this.#write(other, waiting.type, this.get(other, waiting.type));
   }
 
+  /** Stores a record if its key is free and it fits. Nothing is evicted for it, and it doesn't wait in memory. */
+  addIfRoom<Value>(key: string, type: RecordType<Value>, value: Value): void {
+    if (this.raw(key) === null) this.#tryWrite(key, JSON.stringify(type.serialize(value)));
+  }
+
   /** Removes a record, even an unreadable one. */
   remove(key: string): void {
     this.#backend?.removeItem(key);

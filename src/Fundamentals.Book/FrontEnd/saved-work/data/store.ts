@@ -7,8 +7,11 @@ import { boolean, check, list, object, oneOf, parseJson, type Parser, text, vers
 
 const VERSION = 1;
 const PROGRESS_VERSION = 1;
-const PROGRESS = "progress";
+const WORK = "work ";
 const RESULT = "result ";
+const BOOKMARK = "bookmark ";
+const PROGRESS = "progress ";
+const SHARED_PROGRESS = "progress";
 
 /** The outputs of an exercise's last run. They are HTML, so they never leave this browser. */
 export interface SavedResult {
@@ -46,13 +49,21 @@ const cellRecord: RecordType<CellWork> = {
   merge: (waiting, stored) => merge(waiting, stored, "tab"),
 };
 
-// As in release 4e19bcd: the text of the engine's progress file, stored as a JSON string. A reset left null.
+const solvedList = object({ solved: names });
+
+// An empty list is stored too, because a book without this record falls back on the shared progress.
 const progressRecord: RecordType<string[]> = {
-  parse: (value, path) => value === null
-    ? []
-    : parseJson(text(value, path), versioned(PROGRESS_VERSION, object({ solved: names }))).solved,
-  serialize: (solved) => solved.length > 0 ? progressFile(solved) : undefined,
+  parse: (value, path) => versioned(VERSION, solvedList)(value, path).solved,
+  serialize: (solved) => ({ version: VERSION, solved }),
   merge: union,
+};
+
+// Releases up to a566b0b keep one progress file for the whole origin, as a JSON string. It is only read, because other
+// copies still need it. Anything else under so common a key may be another site's, so it isn't reported as damaged.
+const sharedProgressRecord: RecordType<string[]> = {
+  parse: (value, path) => parseJson(text(value, path), versioned(PROGRESS_VERSION, solvedList)).solved,
+  serialize: () => undefined,
+  isDisposable: true,
 };
 
 const resultRecord = disposable(CONTRACT_VERSION,
@@ -92,7 +103,7 @@ export class Store {
   }
 
   keyOf(page: string, key: string): string {
-    return `work ${this.root}${page} ${key}`;
+    return `${WORK}${this.root}${page} ${key}`;
   }
 
   /** The work on one page, by cell key. */
@@ -105,8 +116,8 @@ export class Store {
 
   /** The pages that have saved work. */
   get pages(): string[] {
-    const prefix = `work ${this.root}`;
-    return [...new Set(this.records.keys(prefix).map((key) => key.slice(prefix.length).split(" ")[0]!))];
+    const prefix = WORK + this.root;
+    return [...new Set(this.#ownKeys(WORK).map((key) => key.slice(prefix.length).split(" ")[0]!))];
   }
 
   resetPage(page: string): void {
@@ -116,16 +127,29 @@ export class Store {
 
   /** The IDs of the solved exercises. */
   get solved(): string[] {
-    return this.records.get(PROGRESS, progressRecord) ?? [];
+    const key = PROGRESS + this.root;
+    return this.records.get(key, progressRecord) ?? (this.records.raw(key) === null ? this.#sharedProgress : []);
   }
 
   markSolved(ids: readonly string[]): void {
-    if (ids.length > 0) this.#set(PROGRESS, progressRecord, union(this.solved, ids));
+    if (ids.length > 0) this.#set(PROGRESS + this.root, progressRecord, union(this.solved, ids));
   }
 
   resetProgress(): void {
-    this.#set(PROGRESS, progressRecord, undefined);
     this.#removeResults("");
+    this.#set(PROGRESS + this.root, progressRecord, []);
+  }
+
+  /**
+   * Gives this book its own progress. The shared list doesn't say where an exercise was solved, so a book starts with
+   * all of it. A later addition counts only if this book has its verdict, as when a tab still runs release a566b0b.
+   */
+  migrateProgress(): void {
+    const { solved, records } = this;
+    records.addIfRoom(PROGRESS + this.root, progressRecord, solved);
+    const hasVerdict = (id: string): boolean =>
+      this.#ownKeys(RESULT).some((key) => records.raw(key)?.includes(`✔ Solved</strong>: ${id} `));
+    this.markSolved(this.#sharedProgress.filter((id) => !solved.includes(id) && hasVerdict(id)));
   }
 
   result(page: string, key: string): SavedResult | undefined {
@@ -137,15 +161,28 @@ export class Store {
   }
 
   get bookmark(): Bookmark | undefined {
-    return this.records.get(`bookmark ${this.root}`, bookmarkRecord);
+    return this.records.get(BOOKMARK + this.root, bookmarkRecord);
   }
 
   set bookmark(value: Bookmark | undefined) {
-    this.#set(`bookmark ${this.root}`, bookmarkRecord, value);
+    this.#set(BOOKMARK + this.root, bookmarkRecord, value);
+  }
+
+  get #sharedProgress(): string[] {
+    return this.records.get(SHARED_PROGRESS, sharedProgressRecord) ?? [];
+  }
+
+  /** Leaves out the keys of copies in this book's subfolders, which are known by their progress or bookmark. */
+  #ownKeys(kind: string, prefix = ""): string[] {
+    const nested = [PROGRESS, BOOKMARK]
+      .flatMap((marker) => this.records.keys(marker + this.root).map((key) => key.slice(marker.length)))
+      .filter((root) => root !== this.root);
+    const isNested = (key: string): boolean => nested.some((root) => key.startsWith(kind + root));
+    return this.records.keys(kind + this.root + prefix).filter((key) => !isNested(key));
   }
 
   #removeResults(prefix: string): void {
-    for (const key of this.records.keys(RESULT + this.root + prefix)) this.records.remove(key);
+    for (const key of this.#ownKeys(RESULT, prefix)) this.records.remove(key);
     this.notify();
   }
 

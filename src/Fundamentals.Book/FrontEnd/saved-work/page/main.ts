@@ -28,9 +28,10 @@ const data = readWorkData();
 window.book.work = { store, page, get guesses() { return readGuesses(); }, set guesses(all) { writeGuesses(all); } };
 
 migratePage(store, location.pathname);
-addEventListener("storage", () => store.notify());
+store.migrateProgress();
+addEventListener("storage", refresh);
 // A page in the back/forward cache receives no storage events.
-addEventListener("pageshow", ({ persisted }) => { if (persisted) store.notify(); });
+addEventListener("pageshow", ({ persisted }) => { if (persisted) refresh(); });
 
 takeSharedLinks();
 if (data) {
@@ -43,6 +44,11 @@ if (isFrontPage) showFrontPageProgress(store);
 if (data || isFrontPage) {
   addMenu(store, page, data);
   warnAboutStorage(store, page);
+}
+
+function refresh(): void {
+  store.migrateProgress();
+  store.notify();
 }
 
 function openStorage(): Storage | undefined {
