@@ -61,8 +61,8 @@ public class Release : IAsyncDisposable
     }
 
     /// <summary>
-    /// Gets a released notebook with the outputs that it has on the current libraries. If its code hasn't changed since,
-    /// it needn't run again, because <c>verify</c> checks the current notebook's committed outputs.
+    /// Gets a released notebook with the outputs that it has on the current libraries. If its code is unchanged, it
+    /// needn't run again, because <c>verify</c> checks the current notebook's committed outputs.
     /// </summary>
     public async Task<NotebookDocument> WithCurrentOutputsAsync(string name)
     {

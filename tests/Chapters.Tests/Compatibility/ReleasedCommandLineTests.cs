@@ -1,4 +1,3 @@
-using System.CommandLine;
 using System.CommandLine.Parsing;
 using System.Text.RegularExpressions;
 using Fundamentals.Cli.Commands;
@@ -32,9 +31,11 @@ public sealed partial class ReleasedCommandLineTests
             select (Call: ShortestCall(help), Name: NamesOf(option)[^1], option.Groups["default"].Value)).ToList();
 
         Assert.NotEmpty(defaults);
-        Assert.All(defaults, option => Assert.Equal(
-            option.Value,
-            $"{((OptionResult)CommandLine.Create().Parse(option.Call).GetResult(option.Name)!).GetValueOrDefault<object>()}"));
+        Assert.All(defaults, option =>
+        {
+            var current = Assert.IsType<OptionResult>(CommandLine.Create().Parse(option.Call).GetResult(option.Name));
+            Assert.Equal(option.Value, $"{current.GetValueOrDefault<object>()}");
+        });
     }
 
     private static List<string> HelpTexts(string commit)

@@ -20,7 +20,7 @@ public sealed class Releases : IAsyncDisposable
     public Release this[string commit] => _releases[commit].Value;
 
     /// <summary>Lists every release's notebooks in a folder in a full run, and otherwise only the samples.</summary>
-    public static TheoryData<string, string> NotebooksIn(string folder, params (string Commit, string Name)[] samples) =>
+    public static TheoryData<string, string> NotebooksIn(string folder, params (string, string)[] samples) =>
         [.. Sweep.IsWhole ? Commits.SelectMany(commit => NotebooksOf(commit, folder)) : samples];
 
     public async ValueTask DisposeAsync()

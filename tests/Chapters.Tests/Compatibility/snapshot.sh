@@ -22,7 +22,8 @@ cli() { dotnet "$checkout/artifacts/bin/Fundamentals.Cli/Fundamentals.Cli.dll" "
 # Puts a solution's code into a cell of the workspace, and runs that notebook in place, which also saves the progress.
 solve() {
     local notebook=$work/workspace/$1 cell=$2 solution=$3
-    jq --arg cell "$cell" --arg solution "$solution" --slurpfile solutions "$(dirname "$notebook")/solutions/${1##*/}" \
+    jq --arg cell "$cell" --arg solution "$solution" \
+        --slurpfile solutions "$(dirname "$notebook")/solutions/${1##*/}" \
         '(.cells[] | select(.id == $cell)).source = ($solutions[0].cells[] | select(.id == $solution)).source' \
         "$notebook" >"$work/edited"
     mv "$work/edited" "$notebook"

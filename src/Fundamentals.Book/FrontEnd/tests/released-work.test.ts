@@ -40,7 +40,8 @@ for (const commit of ["a566b0b"]) {
   });
 
   test(`a cell link from release ${commit} has all of its code`, async () => {
-    const { link, code } = (JSON.parse(readSample(`${commit}.links`)) as { cell: { link: string; code: string[] } }).cell;
+    const links = JSON.parse(readSample(`${commit}.links`)) as { cell: { link: string; code: string[] } };
+    const { link, code } = links.cell;
 
     const shared = await decodeLink(link.slice(link.indexOf("#")));
 

@@ -10,8 +10,8 @@ const OLD_RECORDS: Record<string, Parser<CellWork>> = {
   times: (value, path) => ({ milliseconds: number(value, path) }),
 };
 
-// That release has pages only in these folders. Any other folder holds another copy, which still needs its records.
-const OLD_PAGE = /^(solutions\/|labs\/)?[^/]+$/;
+// That release has only one subfolder with pages. Any other holds another copy, which still needs its records.
+const OLD_PAGE = /^(solutions\/)?[^/]+$/;
 
 /** Converts one page's records. An old key is removed only after everything in it has been written to storage. */
 export function migratePage(store: Store, pathname: string): void {
