@@ -5,7 +5,7 @@ public static class Chapter15
 {
     /// <summary>
     /// Gets exercise 15.1. <c>Coalesce(load)</c> returns a function that calls <c>load</c>, except that callers share a
-    /// load of the same key while it is in flight. Nothing is kept once a load has succeeded or failed.
+    /// load of the same key while it is in flight. Nothing is kept once a load has ended, however it ends.
     /// </summary>
     public static Exercise<Func<Func<string, Task<int>>, Func<string, Task<int>>>> RequestCoalescing { get; } =
         Exercises.RequestCoalescing.Make();

@@ -7,20 +7,27 @@ internal enum LoadAction
 {
     Call,
     CallInstant,
+    CallInstantFailure,
     Succeed,
     Fail,
+    Cancel,
 }
 
 /// <summary>A call to the learner's function, or the end of a load that it started.</summary>
 internal sealed record LoadStep(LoadAction Action, string Key)
 {
+    /// <summary>Gets a value indicating whether each caller calls again as soon as it learns of the failure.</summary>
+    public bool IsRetried { get; init; }
+
     public override string ToString() => Action switch
     {
         LoadAction.Call => $"get {Key}",
         LoadAction.CallInstant => $"get {Key}, whose load returns a completed task",
+        LoadAction.CallInstantFailure => $"get {Key}, whose load returns a failed task",
         LoadAction.Succeed => $"the load of {Key} succeeds",
+        LoadAction.Cancel => $"the load of {Key} is canceled",
         _ => $"the load of {Key} fails",
-    };
+    } + (IsRetried ? ", and its callers retry at once" : "");
 }
 
 /// <summary>Plays calls against a learner's request coalescing, and decides when and how each load ends.</summary>
@@ -30,7 +37,8 @@ internal sealed class CoalescingRun
 
     private readonly ManualScheduler _scheduler = new();
     private readonly List<Load> _loads = [];
-    private bool _isInstant;
+    private LoadAction _call;
+    private bool _hasRetried;
 
     public Finding? Play(Func<Loader, Loader> answer, IReadOnlyList<LoadStep> steps)
     {
@@ -51,7 +59,9 @@ internal sealed class CoalescingRun
     {
         null => "Your function did not call load for a new key. Each key needs its own load. Call load directly, "
             + "because the check can't follow Task.Run to the thread pool.",
-        { Source.Task.IsFaulted: true } => "Your function remembers a failed load, so the key can never be loaded "
+        { Source.Task.IsCanceled: true } => "Your function remembers a canceled load, so the key can never be loaded "
+            + "again. A canceled task is neither successful nor faulted. Remove the entry however the load ends.",
+        { Source.Task.IsFaulted: true, IsInstant: false } => "Your function remembers a failed load, so the key can never be loaded "
             + "again. Remove the entry in a finally block.",
         { IsInstant: true } => "Your function remembers a load that completed synchronously. Its cleanup probably "
             + "ran before the task was added to the dictionary.",
@@ -63,6 +73,14 @@ internal sealed class CoalescingRun
     private static Finding? CheckCaller(Task<int> caller, Load load)
     {
         var outcome = load.Source.Task;
+        if (outcome.IsCanceled)
+        {
+            return caller.IsCanceled || caller.Exception?.GetBaseException() is OperationCanceledException ? null : new(
+                $"a caller of {load.Key} did not learn that its load was canceled",
+                "Your function doesn't pass on a cancellation. A canceled task is neither successful nor faulted, and "
+                    + "every caller that waited for it has to get an OperationCanceledException.");
+        }
+
         if (!caller.IsCompleted)
         {
             return new($"a caller of {load.Key} was still waiting", "A caller is still waiting after its load ended. "
@@ -84,11 +102,20 @@ internal sealed class CoalescingRun
             "A caller did not get the result of its key's load. Callers that join a load have to wait for it.");
     }
 
+    private static Finding? CheckCallers(Load load) =>
+        load.Callers.Select(caller => CheckCaller(caller, load)).FirstOrDefault(finding => finding is not null);
+
     private Finding PlaySteps(Loader get, IReadOnlyList<LoadStep> steps)
     {
         foreach (var (index, step) in steps.Index())
         {
-            var finding = step.Action is LoadAction.Succeed or LoadAction.Fail ? End(step) : Call(get, step);
+            _call = step.Action;
+            var finding = step.Action switch
+            {
+                _ when step.IsRetried => EndAndRetry(get, step),
+                LoadAction.Succeed or LoadAction.Fail or LoadAction.Cancel => End(step),
+                _ => Call(get, step),
+            };
             if (finding is not null)
                 return finding with { Seen = $"in step {index + 1}, {finding.Seen}" };
         }
@@ -98,10 +125,10 @@ internal sealed class CoalescingRun
 
     private Task<int> StartLoad(string key)
     {
-        var load = new Load(key, 101 + _loads.Count, _isInstant);
+        var load = new Load(key, 101 + _loads.Count, _call is LoadAction.CallInstant or LoadAction.CallInstantFailure);
         _loads.Add(load);
-        if (_isInstant)
-            load.Source.SetResult(load.Value);
+        if (load.IsInstant)
+            load.End(_call == LoadAction.CallInstant ? LoadAction.Succeed : LoadAction.Fail);
         return load.Source.Task;
     }
 
@@ -109,38 +136,54 @@ internal sealed class CoalescingRun
     {
         var previous = LastLoadOf(step.Key);
         var expectedCount = _loads.Count + (previous is { Source.Task.IsCompleted: false } ? 0 : 1);
-        _isInstant = step.Action == LoadAction.CallInstant;
         var caller = _scheduler.Run(() => get(step.Key));
         if (caller is null)
             return new("the call returned null", "Your function returned null instead of a task.");
-        if (caller.Exception?.GetBaseException() is { } error and not TimeoutException)
+        if (caller.Exception?.GetBaseException() is { } error and not (TimeoutException or OperationCanceledException))
             throw error;
         if (_loads.Count > expectedCount)
             return ExtraLoad();
         if (_loads.Count < expectedCount || LastLoadOf(step.Key) is not { } load)
             return new($"no load of {step.Key} started", ExplainMissingLoad(previous));
         load.Callers.Add(caller);
-        return _isInstant ? CheckCaller(caller, load) : null;
+        return load.IsInstant ? CheckCaller(caller, load) : null;
     }
 
     private Finding? End(LoadStep step)
     {
         var (load, count) = (LastLoadOf(step.Key)!, _loads.Count);
-        if (step.Action == LoadAction.Fail)
-            load.Source.SetException(new TimeoutException("The database did not respond."));
-        else
-            load.Source.SetResult(load.Value);
+        load.End(step.Action);
         _scheduler.RunQueued();
-        return _loads.Count > count
-            ? ExtraLoad()
-            : load.Callers.Select(caller => CheckCaller(caller, load)).FirstOrDefault(finding => finding is not null);
+        return _loads.Count > count ? ExtraLoad() : CheckCallers(load);
+    }
+
+    // Each retry runs inside its caller's completion, as the code after an await does, before the next caller wakes.
+    private Finding? EndAndRetry(Loader get, LoadStep step)
+    {
+        var (load, count) = (LastLoadOf(step.Key)!, _loads.Count);
+        _hasRetried = true;
+        var retries = load.Callers.ConvertAll(caller => caller.ContinueWith(
+            _ => get(step.Key), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, _scheduler));
+        load.End(step.Action);
+        _scheduler.RunQueued();
+        if (_loads.Count > count + 1)
+            return ExtraLoad();
+
+        // A retry that gets ahead of the cleanup may still see the old load's failure, which costs the database nothing.
+        foreach (var retry in retries.Where(retry => retry.IsCompleted).Select(retry => retry.GetAwaiter().GetResult()))
+            (retry.IsCompleted ? load : _loads[^1]).Callers.Add(retry);
+        return CheckCallers(load);
     }
 
     private Finding ExtraLoad() => new(
         $"another load of {_loads[^1].Key} started",
-        "Your function started a load for a caller that could have shared one. Store the task itself as soon as the "
-            + "load starts, in a dictionary that all calls share, and keep it there until the load ends. Call load "
-            + "only if the key has no entry: GetOrAdd(key, load(key)) calls it every time.");
+        _hasRetried
+            ? "Your function loses track of a load that a retry started. The cleanup of the load before it probably "
+                + "removed the new entry. Let only the caller that started a load remove it, or check that the entry "
+                + "is still that same load."
+            : "Your function started a load for a caller that could have shared one. Store the task itself as soon as "
+                + "the load starts, in a dictionary that all calls share, and keep it there until the load ends. Call "
+                + "load only if the key has no entry: GetOrAdd(key, load(key)) calls it every time.");
 
     private Load? LastLoadOf(string key) => _loads.FindLast(load => load.Key == key);
 
@@ -149,5 +192,15 @@ internal sealed class CoalescingRun
         public TaskCompletionSource<int> Source { get; } = new();
 
         public List<Task<int>> Callers { get; } = [];
+
+        public void End(LoadAction outcome)
+        {
+            if (outcome == LoadAction.Succeed)
+                Source.SetResult(Value);
+            else if (outcome == LoadAction.Cancel)
+                Source.SetCanceled();
+            else
+                Source.SetException(new TimeoutException("The database did not respond."));
+        }
     }
 }

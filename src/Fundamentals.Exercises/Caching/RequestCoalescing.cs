@@ -12,7 +12,7 @@ internal static class RequestCoalescing
         "Request coalescing",
         nudge: "Any number of callers can await the same Task. Where could the second caller find the first one's?",
         idea: "Keep a Dictionary<string, Task<int>> of the loads in flight. The caller that starts a load adds its "
-            + "task and removes it again when it ends, whether it succeeded or failed.",
+            + "task and removes it again when it ends, whether it succeeded, failed or was canceled.",
         nearly: "return async key => { if (inFlight.TryGetValue(key, out var shared)) return await shared; "
             + "try { return await (inFlight[key] = load(key)); } finally { inFlight.Remove(key); } };")
     {
@@ -27,6 +27,7 @@ internal static class RequestCoalescing
     {
         LoadStep call = new(LoadAction.Call, "a"), succeed = new(LoadAction.Succeed, "a");
         LoadStep fail = new(LoadAction.Fail, "a"), instant = new(LoadAction.CallInstant, "a");
+        var cancel = new LoadStep(LoadAction.Cancel, "a");
         yield return [call, succeed];
         yield return [call, call, call, succeed];
         yield return [call, call with { Key = "b" }, succeed with { Key = "b" }, succeed];
@@ -34,6 +35,10 @@ internal static class RequestCoalescing
         yield return [call, call, fail];
         yield return [call, fail, call, succeed];
         yield return [instant, call, succeed];
+        yield return [new(LoadAction.CallInstantFailure, "a"), call, succeed];
+        yield return [call, call, cancel, call, succeed];
+        yield return [call, call, fail with { IsRetried = true }, call, succeed];
+        yield return [call, call, cancel with { IsRetried = true }, call, succeed];
         var random = new RandomStream(15, "coalescing");
         for (var i = 0; i < 20; i++)
             yield return [.. Draw(random)];

@@ -3,7 +3,7 @@ using Loader = System.Func<string, System.Threading.Tasks.Task<int>>;
 
 namespace Fundamentals.Exercises.Tests.Caching;
 
-public sealed class RequestCoalescingTests() : AnswerTests<Func<Loader, Loader>>(Chapter15.RequestCoalescing, cases: 27)
+public sealed class RequestCoalescingTests() : AnswerTests<Func<Loader, Loader>>(Chapter15.RequestCoalescing, cases: 31)
 {
     protected override Answers RightAnswers =>
     [
@@ -50,6 +50,38 @@ public sealed class RequestCoalescingTests() : AnswerTests<Func<Loader, Loader>>
             tasks.TryGetValue("", out var task) && !task.IsCompleted ? task : tasks[""] = load(key))),
         ("remembers a failed load", WithTasks((load, tasks, key) =>
             tasks.TryGetValue(key, out var task) && !task.IsCompletedSuccessfully ? task : tasks[key] = load(key))),
+        ("remembers a canceled load", WithTasks((load, tasks, key) =>
+            tasks.TryGetValue(key, out var task) && (task.IsCanceled || !task.IsCompleted)
+                ? task
+                : tasks[key] = load(key))),
+        ("doesn't pass on a cancellation", WithTasks((load, tasks, key) =>
+            tasks.TryGetValue(key, out var task) && !task.IsCompleted ? task : tasks[key] = ZeroIfCanceled(load(key)))),
+        ("a load that a retry started … retry at once", WithTasks(async (load, tasks, key) =>
+        {
+            try
+            {
+                return await (tasks.TryGetValue(key, out var task) ? task : tasks[key] = load(key));
+            }
+            finally
+            {
+                tasks.Remove(key);
+            }
+        })),
+        ("a load that a retry started … retry at once", WithTasks((load, tasks, key) =>
+        {
+            if (tasks.TryGetValue(key, out var task) && !task.IsCompleted)
+                return task;
+            tasks[key] = task = load(key);
+            _ = task.ContinueWith(_ => tasks.Remove(key), TaskScheduler.Current);
+            return task;
+        })),
+        ("completed synchronously … returns a failed task", WithTasks((load, tasks, key) =>
+        {
+            if (tasks.TryGetValue(key, out var task))
+                return task;
+            task = LoadAndRemove(load, tasks, key);
+            return task.IsCompletedSuccessfully ? task : tasks[key] = task;
+        })),
         ("completed synchronously", WithTasks((load, tasks, key) =>
             tasks.TryGetValue(key, out var task) ? task : tasks[key] = LoadAndRemove(load, tasks, key))),
         ("hides a failed load", WithTasks((load, tasks, key) =>
@@ -143,6 +175,9 @@ public sealed class RequestCoalescingTests() : AnswerTests<Func<Loader, Loader>>
             tasks.Remove(key);
         }
     }
+
+    private static async Task<int> ZeroIfCanceled(Task<int> load) =>
+        (await Task.WhenAny(load)).IsCanceled ? 0 : await load;
 
     private static async Task<int> LoadOrZero(Loader load, string key)
     {

@@ -19,6 +19,10 @@ internal static class BroadcastStages
         Duplication = 0.1,
     };
 
+    // Long round trips make most acknowledgments arrive after the sender has moved on to another batch.
+    private static readonly LinkOptions SlowLossyLink =
+        LossyLink with { Latency = Latency.Uniform(350.Milliseconds, 400.Milliseconds) };
+
     private static readonly NemesisOptions RandomPartitions = new()
     {
         Kinds = [FaultKind.Partition, FaultKind.PartitionOneWay],
@@ -121,8 +125,16 @@ internal static class BroadcastStages
             Faults = seed => CutOff(seed, Fault.Partition, LongPartition(seed)),
         },
         Load("Lost, duplicated and reordered messages", 5, 60) with { Seeds = seeds, Link = LossyLink },
+        ManyValues() with { Seeds = 2 },
         Partitioned("Random partitions", 5) with { Seeds = seeds },
     ];
+
+    // The limits grow with the load, so that a node may still send its values one at a time, or resend them eagerly.
+    private static Scenario ManyValues() => Load("Many values on slow, lossy links", 5, 200, quietSeconds: 40) with
+    {
+        Link = SlowLossyLink,
+        MaxActions = 5 * MaxActions,
+    };
 
     private static Scenario Partitioned(string name, int nodes) =>
         Load(name, nodes, 40) with { Faults = seed => Nemesis.Generate(seed, Cluster(nodes), RandomPartitions) };
@@ -146,13 +158,13 @@ internal static class BroadcastStages
         [.. run.Nodes.Take(run.Clients).Select((node, i) =>
             new BroadcastOperation(((i + 1) * 100).Milliseconds, node, BroadcastOperation.NthValue(i)))]);
 
-    private static Scenario Load(string name, int nodes, int operations) =>
-        Create(name, nodes, operations, run => BroadcastOperation.Generate(run, run.Clients, perSecond: 20));
+    private static Scenario Load(string name, int nodes, int operations, int quietSeconds = 10) => Create(
+        name, nodes, operations, run => BroadcastOperation.Generate(run, run.Clients, perSecond: 20), quietSeconds);
 
     // Clients stands for the number of operations, so that shrinking also shortens the workload.
     private static Scenario Create(
-        string name, int nodes, int operations, Func<TestRun, List<BroadcastOperation>> workload) =>
-        new(name, Cluster(nodes), run => new BroadcastClient(run, timeout: 1.Seconds).Run(workload(run), 10.Seconds))
+        string name, int nodes, int operations, Func<TestRun, List<BroadcastOperation>> load, int quietSeconds = 10) =>
+        new(name, Cluster(nodes), run => new BroadcastClient(run, 1.Seconds).Run(load(run), quietSeconds.Seconds))
         {
             Clients = operations,
             Link = BroadcastClient.HealthyLink,

@@ -7,15 +7,17 @@ namespace Fundamentals.Exercises.Challenges;
 
 /// <summary>The steps that Raft scenarios are made of.</summary>
 /// <remarks>
-/// A correct design may never reach the state that a script aims for. So only <see cref="AwaitLeader"/> and
-/// <see cref="Commit"/> demand anything, and a script may call them only for a majority that can communicate.
+/// A correct design may never reach the state that a script aims for. So only the steps that say "requires"
+/// demand anything, and a script may call them only for a majority that can communicate.
 /// </remarks>
 internal sealed class ClusterDriver(TestRun run)
 {
-    /// <summary>How long a connected majority has to make progress.</summary>
-    public static readonly TimeSpan Deadline = 20.Seconds;
-
     public static readonly LinkOptions ReliableLink = new() { Latency = 5.Milliseconds };
+
+    private static readonly TimeSpan ElectionDeadline = 20.Seconds;
+
+    // The slowest design takes one 100 ms heartbeat to step back over an entry, and another to send it.
+    private static readonly TimeSpan TimePerEntry = 300.Milliseconds;
 
     private Client? _submitter;
     private int _sequenceNum;
@@ -34,6 +36,9 @@ internal sealed class ClusterDriver(TestRun run)
 
     /// <summary>Gets a value indicating whether to take the second of two variations of a script.</summary>
     public bool IsEvenSeed => run.Attempt.Seed % 2 == 0;
+
+    /// <summary>Gets how long a connected majority has to commit a command, given the logs as they are now.</summary>
+    public TimeSpan Deadline => ElectionDeadline + (TimePerEntry * All.Max(server => this[server].Log.Count));
 
     public ObservedServer this[string name] => Monitor[name];
 
@@ -57,8 +62,8 @@ internal sealed class ClusterDriver(TestRun run)
     public string AwaitLeader(IReadOnlyList<string> group)
     {
         var (servers, start) = (group.Select(name => this[name]).ToArray(), run.Now);
-        if (!run.RunUntil(() => LeaderOf(servers) is not null, Deadline))
-            FailToProgress(RaftProperty.ElectionLiveness, $"{string.Join(", ", group)} agreed on no leader", start);
+        if (!run.RunUntil(() => LeaderOf(servers) is not null, ElectionDeadline))
+            FailToProgress(RaftProperty.ElectionLiveness, $"{ClusterReport.Join(group)} agreed on no leader", start);
         return LeaderOf(servers)!.Name;
     }
 
@@ -74,23 +79,20 @@ internal sealed class ClusterDriver(TestRun run)
     }
 
     /// <summary>Requires a whole group to apply a new command, and returns the group's leader.</summary>
-    public string Commit(IReadOnlyList<string> group)
-    {
-        var (servers, first) = (group.Select(name => this[name]).ToArray(), _sequenceNum + 1);
-        Predicate<ObservedServer> hasApplied = server => server.LastAppliedSequenceNum >= first;
-        AwaitLeader(group);
-        var start = run.Now;
-        while (!Array.TrueForAll(servers, hasApplied))
-        {
-            if (run.Now >= start + Deadline)
-            {
-                var late = string.Join(", ", group.Where(name => !hasApplied(this[name])));
-                FailToProgress(RaftProperty.ReplicationLiveness, $"{late} applied no new command", start);
-            }
+    public string Commit(IReadOnlyList<string> group) => AwaitCommand(group, _sequenceNum + 1);
 
-            var leader = this[AwaitLeader(group)];
-            Submit(leader.Name);
-            WaitFor(() => !leader.IsLeader || Array.TrueForAll(servers, hasApplied), withinMs: 1000);
+    /// <summary>Requires a whole group to apply the latest command, and returns the group's leader.</summary>
+    public string CommitLatest(IReadOnlyList<string> group) => AwaitCommand(group, _sequenceNum);
+
+    /// <summary>Requires a whole group to apply many new commands, and returns the group's leader.</summary>
+    public string CommitMany(IReadOnlyList<string> group, int count)
+    {
+        // A design may start a chain of requests and replies for each command, so larger bursts get expensive.
+        const int Burst = 10;
+        for (var sent = 0; sent < count; sent += Burst)
+        {
+            Submit(AwaitLeader(group), Burst - 1);
+            Commit(group);
         }
 
         return AwaitLeader(group);
@@ -151,8 +153,9 @@ internal sealed class ClusterDriver(TestRun run)
         Wait(1);
     }
 
-    public void FailToProgress(RaftProperty property, string what, TimeSpan since) =>
-        Monitor.FailToProgress(property, $"{what} in the {Deadline.TotalSeconds} s after {TestRun.Format(since)}");
+    /// <summary>Ends the run because the servers made no progress. Its diagram shows their latest messages.</summary>
+    public void FailToProgress(RaftProperty property, string what, TimeSpan since) => run.Fail(
+        property.ViolatedBy($"{what} in the {(run.Now - since).TotalSeconds:0} s after {TestRun.Format(since)}"));
 
     private static ObservedServer? LeaderOf(ObservedServer[] group)
     {
@@ -166,5 +169,34 @@ internal sealed class ClusterDriver(TestRun run)
         }
 
         return leader;
+    }
+
+    // A further request would hide a server that makes progress only when prompted. So one is sent only if the leader
+    // has no such command from its own term, without which it may be unable to commit anything.
+    private string AwaitCommand(IReadOnlyList<string> group, int sequenceNum)
+    {
+        var servers = group.Select(name => this[name]).ToArray();
+        Predicate<ObservedServer> hasApplied = server => server.LastAppliedSequenceNum >= sequenceNum;
+        var leader = this[AwaitLeader(group)];
+        var (start, deadline, firstTerm) = (run.Now, Deadline, leader.Term);
+        while (!Array.TrueForAll(servers, hasApplied))
+        {
+            leader = this[AwaitLeader(group)];
+            var index = 1 + leader.Log.FindIndex(
+                entry => entry.Term == leader.Term && entry.Command?.SequenceNum >= sequenceNum);
+            if (run.Now >= start + deadline)
+            {
+                var late = ClusterReport.Join([.. group.Where(name => !hasApplied(this[name]))]);
+                var property = RaftProperty.ReplicationLiveness(
+                    StallAdvice.For(servers, leader, index, elections: leader.Term - firstTerm));
+                FailToProgress(property, $"{late} didn't apply the latest command", start);
+            }
+
+            if (index == 0)
+                Submit(leader.Name);
+            WaitFor(() => !leader.IsLeader || Array.TrueForAll(servers, hasApplied), withinMs: 1000);
+        }
+
+        return AwaitLeader(group);
     }
 }

@@ -1,3 +1,4 @@
+using System.Runtime.InteropServices;
 using static Fundamentals.Exercises.RaftServer;
 
 namespace Fundamentals.Exercises.Challenges;
@@ -5,12 +6,13 @@ namespace Fundamentals.Exercises.Challenges;
 /// <summary>What the tester knows about a server, as of the end of its latest handler.</summary>
 internal sealed class ObservedServer(string name)
 {
-    private const int MaxListedTerms = 24;
-
     public string Name => name;
 
     /// <summary>Gets or sets the node object, which changes with every restart.</summary>
     public RaftServer? Instance { get; set; }
+
+    /// <summary>Gets or sets a value indicating whether reading the status failed, which ends the run.</summary>
+    public bool IsUnreadable { get; set; }
 
     public int Term { get; set; }
 
@@ -22,6 +24,9 @@ internal sealed class ObservedServer(string name)
 
     /// <summary>Gets or sets the highest sequence number among the requests applied since the server started.</summary>
     public int LastAppliedSequenceNum { get; set; }
+
+    /// <summary>Gets or sets a value indicating whether the server has sent a message to another server.</summary>
+    public bool HasSent { get; set; }
 
     /// <summary>Gets or sets the term in which the server last sent a message to another server.</summary>
     public int LastSentTerm { get; set; }
@@ -37,7 +42,7 @@ internal sealed class ObservedServer(string name)
     /// <summary>Copies the server's log, and returns how many entries at its start are unchanged.</summary>
     public int CopyLog(IReadOnlyList<Entry> log)
     {
-        var (kept, count) = (0, log.Count);
+        var (kept, count) = (log is List<Entry> list ? CountIdentical(list) : 0, log.Count);
         var common = Math.Min(count, Log.Count);
         while (kept < common && Log[kept] == log[kept])
             kept++;
@@ -47,10 +52,14 @@ internal sealed class ObservedServer(string name)
         return kept;
     }
 
-    public override string ToString()
+    // Logs are compared after every handler, and this shortcut keeps long ones affordable in the browser.
+    private int CountIdentical(List<Entry> log)
     {
-        var terms = string.Join(' ', Log.TakeLast(MaxListedTerms).Select(entry => entry.Term));
-        var log = Log.Count > MaxListedTerms ? $"… {terms}] up to index {Log.Count}" : $"{terms}]";
-        return $"{Name}: {(IsLeader ? "leader of " : "")}term {Term}, log terms [{log}, lastApplied {LastApplied}";
+        var mine = CollectionsMarshal.AsSpan(Log);
+        var theirs = CollectionsMarshal.AsSpan(log);
+        var (count, common) = (0, Math.Min(mine.Length, theirs.Length));
+        while (count < common && ReferenceEquals(mine[count], theirs[count]))
+            count++;
+        return count;
     }
 }

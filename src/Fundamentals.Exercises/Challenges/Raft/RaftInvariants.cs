@@ -26,7 +26,7 @@ internal sealed class RaftInvariants(IReadOnlyList<ObservedServer> servers, Acti
         {
             fail(
                 RaftProperty.ElectionQuorum,
-                $"{name} leads term {term}, but only {string.Join(" and ", voters)} can have voted for it");
+                $"{name} leads term {term}, but only {ClusterReport.Join(voters)} can have voted for it");
         }
 
         for (var index = 1; index <= _committed.Count; index++)
@@ -53,10 +53,10 @@ internal sealed class RaftInvariants(IReadOnlyList<ObservedServer> servers, Acti
         var difference = first.Entry == entry
             ? $"The entries before it are from terms {prevTerm} and {first.PrevTerm}."
             : $"They are {entry} and {first.Entry}.";
-        fail(
-            RaftProperty.LogMatching,
-            $"{server.Name} and {first.Server} stored entry {index} of term {entry.Term} in different logs\n"
-            + difference);
+        var summary = first.Server == server.Name
+            ? $"{server.Name} stored entry {index} of term {entry.Term} twice, in different logs"
+            : $"{server.Name} and {first.Server} stored entry {index} of term {entry.Term} in different logs";
+        fail(RaftProperty.LogMatching, $"{summary}\n{difference}");
     }
 
     public void OnApplied(ObservedServer server, int index)
@@ -69,10 +69,10 @@ internal sealed class RaftInvariants(IReadOnlyList<ObservedServer> servers, Acti
         }
         else if (_committed[index - 1] is var first && first.Entry != entry)
         {
-            fail(
-                RaftProperty.StateMachineSafety,
-                $"{server.Name} and {first.Server} applied different entries at index {index}\n"
-                + $"They are {entry} and {first.Entry}.");
+            var summary = first.Server == server.Name
+                ? $"{server.Name} applied a different entry at index {index} than it did before it restarted"
+                : $"{server.Name} and {first.Server} applied different entries at index {index}";
+            fail(RaftProperty.StateMachineSafety, $"{summary}\nThey are {entry} and {first.Entry}.");
         }
     }
 
@@ -99,9 +99,10 @@ internal sealed class RaftInvariants(IReadOnlyList<ObservedServer> servers, Acti
         {
             if (servers.Count(voter => rival.LastLog.CompareTo(voter.LastLog) >= 0) >= Majority)
             {
+                var subject = rival.Name == appliedBy ? "no longer stores it, and" : rival.Name;
                 fail(
                     RaftProperty.CommitRule,
-                    $"{appliedBy} applied entry {index}, but {rival.Name} could still win and overwrite it\n"
+                    $"{appliedBy} applied entry {index}, but {subject} could still win and overwrite it\n"
                     + $"That entry is {entry}, and {rival.Name}'s log ends in term {rival.LastLog.Term}.");
             }
         }

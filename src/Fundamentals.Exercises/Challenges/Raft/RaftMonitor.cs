@@ -24,6 +24,7 @@ internal sealed class RaftMonitor
         _servers = run.Nodes.ToDictionary(name => name, name => new ObservedServer(name));
         _invariants = new RaftInvariants([.. _servers.Values], Fail);
         run.AfterHandler = name => Observe(_servers[name]);
+        run.DescribeNodes = () => ClusterReport.Describe(run, _servers.Values);
         run.OnSend = (_, to, _) =>
         {
             if (IsServer(to))
@@ -35,25 +36,19 @@ internal sealed class RaftMonitor
 
     public bool IsServer(string name) => _servers.ContainsKey(name);
 
-    /// <summary>Ends the run because the servers made no progress. Its diagram shows their latest messages.</summary>
-    public void FailToProgress(RaftProperty property, string evidence) =>
-        _run.Fail(WithStatus(property, $"{evidence}\nAt {TestRun.Format(_run.Now)}:"));
-
     private void Fail(RaftProperty property, string evidence)
     {
         var origin = _run.Limits.Cause is Message cause && _senderTerms.TryGetValue(cause.Id, out var term)
             ? $" (sent in term {term})"
             : "";
-        _run.Fail(WithStatus(property, $"{evidence}\nIt happened {_run.Limits.Activity}{origin}:") with
+        var moment = $"It happened on {_run.Limits.Node} {_run.Limits.Activity}{origin}.";
+        _run.Fail(property.ViolatedBy($"{evidence}\n{moment}") with
         {
             Involved = _run.Nodes,
             Relevant = message => _notable.Contains(message.Id),
             From = _changeTimes.Count > ChangesInDiagram ? _changeTimes[^ChangesInDiagram] : TimeSpan.Zero,
         });
     }
-
-    private Violation WithStatus(RaftProperty property, string evidence) =>
-        property.ViolatedBy($"{evidence}\n{string.Join('\n', _servers.Values)}");
 
     private void Observe(ObservedServer server)
     {
@@ -114,8 +109,11 @@ internal sealed class RaftMonitor
         return kept;
     }
 
-    private void FailToRead(ObservedServer server, string reason) =>
+    private void FailToRead(ObservedServer server, string reason)
+    {
+        server.IsUnreadable = true;
         _run.Fail(RaftProperty.ValidStatus.ViolatedBy($"{server.Name}'s Status can't be read\n{reason}"));
+    }
 
     private void TrackMessages(ObservedServer server, bool hasChanged)
     {
@@ -129,6 +127,7 @@ internal sealed class RaftMonitor
         foreach (var id in _sentByHandler)
         {
             _senderTerms[id] = server.LastSentTerm = server.Term;
+            server.HasSent = true;
             if (hasChanged)
                 _notable.Add(id);
         }

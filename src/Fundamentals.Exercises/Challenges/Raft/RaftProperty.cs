@@ -18,7 +18,8 @@ internal sealed record RaftProperty(string Name, string Statement, string Advice
         "Election Safety",
         "at most one leader per term",
         "Some server probably voted twice in this term. Check that votedFor is cleared only when the term increases, "
-        + "that a candidate records its vote for itself, and, from stage 4.3 on, that every vote is on the disk.");
+        + "and not when a candidate or leader steps down within its term. A candidate must record its vote for "
+        + "itself, and from stage 4.3 on, every vote must be on the disk.");
 
     public static RaftProperty ElectionQuorum { get; } = new(
         "Election quorum",
@@ -75,12 +76,6 @@ internal sealed record RaftProperty(string Name, string Statement, string Advice
         "The leader must keep sending heartbeats, and each one must reset the follower's election timer. A leader "
         + "must not start an election itself.");
 
-    public static RaftProperty ReplicationLiveness { get; } = new(
-        "Replication liveness",
-        "every server in a connected majority applies a new command",
-        "Resend missing entries with later heartbeats, lower nextIndex after a rejection, and reset nextIndex and "
-        + "matchIndex after every election. Followers learn what to apply from leaderCommit.");
-
     public static RaftProperty ClientLiveness { get; } = new(
         "Client liveness",
         "a client that keeps retrying gets a successful response from a connected majority",
@@ -92,7 +87,12 @@ internal sealed record RaftProperty(string Name, string Statement, string Advice
         "every request takes effect exactly once, between its first attempt and its successful response",
         "If a value appears twice, skip duplicates as you apply entries, on every server. If a write is missing, check "
         + "that a Get can't be served from stale state, and that you acknowledge a request only when that same "
-        + "request is applied.");
+        + "request is applied. With ReadIndex, a new leader must first commit an entry from its own term.");
+
+    public static RaftProperty ReplicationLiveness(string advice) => new(
+        "Replication liveness",
+        "every server in a connected majority applies the latest command, without further requests",
+        advice);
 
     public Violation ViolatedBy(string evidence) => new(new Property(Name, Statement), evidence, Advice);
 }

@@ -41,10 +41,10 @@ internal sealed class StoreClients(ClusterDriver cluster)
     /// <summary>Requires all pending requests to succeed.</summary>
     public void Finish()
     {
-        var start = _run.Now;
         foreach (var session in _sessions.Values)
         {
-            _run.RunUntil(() => session.Pending is null || _run.Violation is not null, ClusterDriver.Deadline);
+            var start = _run.Now;
+            _run.RunUntil(() => session.Pending is null || _run.Violation is not null, cluster.Deadline);
             _run.ThrowIfEnded();
             if (session.Pending is { } request)
                 cluster.FailToProgress(RaftProperty.ClientLiveness, $"{request} didn't succeed", start);

@@ -102,7 +102,7 @@ internal sealed class Stage<TFactory>(string id, string title, string nudge, str
         {
             Tried = $"{scenario.Name}, seed {run.Attempt.Seed}\n{counterexample.DescribeFaults()}",
             Expected = violation.Property.Statement,
-            Got = violation.Evidence,
+            Got = run.DescribeNodes is { } describe ? $"{violation.Evidence}\n{describe()}" : violation.Evidence,
             Printed = run.Printed,
             Failure = new StageFailure(
                 violation.Property.Name, scenario.Name, run.Attempt.Seed, counterexample.Schedule, trace, diagram),

@@ -46,6 +46,9 @@ internal sealed class TestRun
     /// <summary>Gets or sets an observer of each message that a node sends, with sender, receiver and body.</summary>
     public Action<string, string, object>? OnSend { get; set; }
 
+    /// <summary>Gets or sets a description of the nodes' state, which ends the evidence of any failure.</summary>
+    public Func<string>? DescribeNodes { get; set; }
+
     /// <summary>Gets or sets a measurement for the progress list. Only the scenario's last run shows it.</summary>
     public string? Summary { get; set; }
 

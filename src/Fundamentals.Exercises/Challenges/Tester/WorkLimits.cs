@@ -24,6 +24,9 @@ internal sealed class WorkLimits(TestRun run, int maxActions)
 
     public bool IsInHandler { get; private set; }
 
+    /// <summary>Gets the node of the current or latest handler.</summary>
+    public string Node => _node;
+
     /// <summary>Gets the message or timer of the current or latest handler, or null for a start.</summary>
     public object? Cause => _cause;
 

@@ -68,6 +68,21 @@ public sealed class Challenge2Tests : IDisposable
         Assert.Equal("Each side of a partition gets one value", failure.Scenario);
     }
 
+    [Theory]
+    [InlineData(700)]
+    [InlineData(750)]
+    public void Check_LateAckClearsTheLatestBatch_IsCaughtEvenIfBatchesAreRare(int periodMs)
+    {
+        var failure = Check(2, peers => new OutboxNode(peers, periodMs, clearsLatestBatch: true)).Failure;
+
+        Assert.Equal("Eventual delivery", failure?.Property);
+        Assert.Equal(CheckStatus.Solved, Check(2, peers => new OutboxNode(peers, periodMs)).Status);
+    }
+
+    [Fact]
+    public void Check_OneValueAtATime_HasTimeToCatchUp() =>
+        Assert.Null(Check(2, peers => new OutboxNode(peers, periodMs: 700, maxBatch: 1)).Got);
+
     [Fact]
     public void Check_NodesShareOneSet_IsRefused()
     {

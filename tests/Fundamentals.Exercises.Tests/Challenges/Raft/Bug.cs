@@ -46,6 +46,15 @@ public enum Bug
     RespondsByIndex,
     RespondsBeforeCommit,
 
+    // Only TextbookRaft has these four.
+    IgnoresCommitInHeartbeat,
+    SendsEntriesOnlyWhenPrompted,
+    RejectionDoesNotResetTimer,
+    LeaderStopsItsTimer,
+
+    /// <summary>Only for a design with CheckQuorum, and harmless with a no-op entry.</summary>
+    ClearsVoteOnLosingQuorum,
+
     /// <summary>Harmless with a no-op entry, which makes the winner's log too new to vote for a rival.</summary>
     ForgetsOwnVote,
 

@@ -8,7 +8,10 @@ public sealed class Challenge4Tests : IDisposable
 {
     private readonly Folder _folder = new();
 
-    public static TheoryData<string> CorrectDesigns => ["textbook", "tuned", "slowest", "fastest", "batches"];
+    public static TheoryData<string> CorrectDesigns =>
+        ["textbook", "tuned", "slowest", "fastest", "batches", "chatty", "pipelined", "check quorum", "read index"];
+
+    public static TheoryData<int> BatchSizes => [1, 2, 10, 16, 64, 100];
 
     /// <summary>Gets the bugs that fit both designs, with the stage and property for the textbook one.</summary>
     public static TheoryData<Bug, int, string> Bugs => new()
@@ -92,11 +95,57 @@ public sealed class Challenge4Tests : IDisposable
     [Theory]
     [InlineData("textbook", Bug.ForgetsOwnVote, 3, "Election Safety")]
     [InlineData("textbook", Bug.RetriedGetHasNoValue, 4, "Linearizability")]
+    [InlineData("textbook", Bug.LeaderStopsItsTimer, 2, "Election liveness")]
+    [InlineData("check quorum", Bug.ClearsVoteOnLosingQuorum, 1, "Election Safety")]
     [InlineData("tuned", Bug.ReadsBeforeNoOpCommits, 4, "Linearizability")]
     [InlineData("tuned", Bug.ConfirmsReadWithOldReply, 4, "Linearizability")]
     [InlineData("tuned", Bug.ConfirmsReadWithOneFollower, 4, "Linearizability")]
     public void Scenarios_BugThatFitsOneDesign_FailItsStage(string design, Bug bug, int stage, string property) =>
         Assert.Equal(property, FirstViolation(stage, Designs.Create(design, bug))?.Property.Name);
+
+    [Theory]
+    [InlineData(Bug.IgnoresCommitInHeartbeat, "Commands without faults", "only heartbeats carry leaderCommit")]
+    [InlineData(Bug.SendsEntriesOnlyWhenPrompted, "The last command's messages are lost", "lead to resending")]
+    [InlineData(Bug.RejectionDoesNotResetTimer, "A follower is hundreds of entries behind", "even when it rejects")]
+    public void Scenarios_ReplicationStalls_NameTheLikelyCause(Bug bug, string scenario, string advice)
+    {
+        var violation = Run(scenario, Designs.Create("textbook", bug)).Violation;
+
+        Assert.Equal("Replication liveness", violation?.Property.Name);
+        Assert.Contains(advice, violation!.Advice);
+    }
+
+    [Theory]
+    [InlineData(Bug.CommitsOldTermByCounting, "Figure 8 with hundreds of entries", "Commit rule")]
+    [InlineData(Bug.CommitsBeyondLastNewEntry, "A paused follower rejects", "State Machine Safety")]
+    [InlineData(Bug.ReadsBeforeNoOpCommits, "A new leader gets reads while", "Linearizability")]
+    public void Scenarios_BugThatLargeBatchesHide_IsExposedByALongLog(Bug bug, string scenario, string property)
+    {
+        Assert.Equal(property, Run(scenario, Designs.WithBatchSize(100, bug)).Violation?.Property.Name);
+        Assert.Null(Run(scenario, Designs.WithBatchSize(100)).Violation);
+    }
+
+    [Theory]
+    [InlineData("slowest")]
+    [InlineData("chatty")]
+    public void Scenarios_OneEntryAtATime_HasEnoughTimeAndMessagesToRepairALongLog(string design) =>
+        Assert.Null(Run("Two logs differ in hundreds of entries", Designs.Create(design)).Violation);
+
+    [Theory]
+    [Trait("Runs", "InFull")]
+    [MemberData(nameof(BatchSizes))]
+    public void Scenarios_AnyBatchSize_FailOnlyWithABug(int size)
+    {
+        Bug[] bugs =
+        [
+            Bug.CommitsOldTermByCounting, Bug.CommitsBeyondLastNewEntry, Bug.TruncatesWithoutConflict,
+            Bug.KeepsEntriesAfterConflict, Bug.MatchIndexFromLogLength, Bug.IgnoresCommitInHeartbeat,
+            Bug.SendsEntriesOnlyWhenPrompted, Bug.RejectionDoesNotResetTimer, Bug.ReadsBeforeNoOpCommits,
+        ];
+
+        Assert.Null(FirstViolation(4, Designs.WithBatchSize(size)));
+        Assert.All(bugs, bug => Assert.NotNull(FirstViolation(4, Designs.WithBatchSize(size, bug))));
+    }
 
     [Theory]
     [Trait("Runs", "InFull")]
@@ -120,10 +169,11 @@ public sealed class Challenge4Tests : IDisposable
             """
             paris applied entry 2, but oslo could still win and overwrite it
             That entry is ann#2 Put(x, 2) from term 1, and oslo's log ends in term 2.
-            It happened while handling Appended from tokyo at 700 ms (sent in term 3):
-            paris: leader of term 3, log terms [1 1 1 1 1 1 1 1 1 1 1], lastApplied 11
-            tokyo: term 3, log terms [1 1 1 1 1 1 1 1 1 1 1], lastApplied 1
-            oslo: leader of term 2, log terms [1 2], lastApplied 1
+            It happened on paris while handling Appended from tokyo at 700 ms (sent in term 3).
+            Servers at 700 ms:
+            paris: leader of term 3, log terms [1×11], lastApplied 11
+            tokyo: term 3, log terms [1×11], lastApplied 1
+            oslo: leader of term 2, log terms [1 2], lastApplied 1 (isolated)
             """,
             result.Got);
         Assert.NotNull(result.Failure!.Diagram);
@@ -137,6 +187,7 @@ public sealed class Challenge4Tests : IDisposable
 
         Assert.Equal("A deposed leader gets a read", result.Failure!.Scenario);
         Assert.StartsWith("ann got an impossible result for x\n'ann: get x → \"a1;\"'", result.Got);
+        Assert.Matches("\nparis: .*log terms.*\ntokyo: .*log terms.*\noslo: .*log terms", result.Got);
         Assert.NotNull(result.Failure.Diagram);
     }
 
@@ -156,17 +207,23 @@ public sealed class Challenge4Tests : IDisposable
 
     [Fact]
     public void Check_StatusThrows_NamesTheException() => Assert.Matches(
-        "^paris's Status can't be read\nIt threw KeyNotFoundException in .+: no such peer$",
+        "^paris's Status can't be read\nIt threw KeyNotFoundException in .+: no such peer\n",
         Check(1, (peers, _) => new FakeServer(peers, _ => throw new KeyNotFoundException("no such peer"))).Got);
 
     [Fact]
-    public void Check_StatusRunsOutOfStack_SaysThatItNeverReturned() => Assert.Equal(
-        "paris's Status never returned at 0 ms",
+    public void Check_StatusRunsOutOfStack_SaysThatItNeverReturned() => Assert.StartsWith(
+        "paris's Status never returned at 0 ms\n",
         Check(1, (peers, _) => new FakeServer(peers, _ => throw new InsufficientExecutionStackException())).Got);
 
     [Fact]
-    public void Check_HandlerRecursesForever_SaysThatItRanOutOfStack() => Assert.Equal(
-        "tokyo ran out of stack while handling Entry from paris at 5 ms",
+    public void Check_HandlerRecursesForever_SaysThatItRanOutOfStackAndListsTheServers() => Assert.Equal(
+        """
+        tokyo ran out of stack while handling Entry from paris at 5 ms
+        Servers at 5 ms:
+        paris: term 0, log terms [], lastApplied 0
+        tokyo: term 0, log terms [], lastApplied 0 (before this handler)
+        oslo: term 0, log terms [], lastApplied 0
+        """,
         Check(1, (peers, _) => new RecursiveServer(peers)).Got);
 
     [Fact]
@@ -175,13 +232,20 @@ public sealed class Challenge4Tests : IDisposable
         Check(1, (peers, _) => new FakeServer(peers, _ => throw new NotSolvedException())).Status);
 
     [Fact]
-    public void Check_StatusWithoutALog_SaysSo() => Assert.Equal(
-        "paris's Status can't be read\nLog is null.",
+    public void Check_StatusWithoutALog_SaysSo() => Assert.StartsWith(
+        "paris's Status can't be read\nLog is null.\n",
         Check(1, (peers, _) => new FakeServer(peers, _ => default)).Got);
 
     [Fact]
     public void Check_NullPlaceholderInTheLog_SaysSo() => Assert.Equal(
-        "paris's Status can't be read\nLog[0] is null.",
+        """
+        paris's Status can't be read
+        Log[0] is null.
+        Servers at 0 ms:
+        paris: state unknown
+        tokyo: hasn't finished starting
+        oslo: hasn't finished starting
+        """,
         Check(1, (peers, _) => new FakeServer(peers, _ => new(0, false, [null!], 0))).Got);
 
     [Fact]
@@ -213,6 +277,13 @@ public sealed class Challenge4Tests : IDisposable
         let violation = TestRun.Execute(scenario, scenario.Generate((ulong)seed), create).Violation
         where violation is not null
         select violation;
+
+    private static TestRun Run(string name, Func<Peers, NodeDisk, RaftServer> create)
+    {
+        var scenario = ((Stage<Func<Peers, NodeDisk, RaftServer>>)Challenge4.KeyValueStore).Scenarios
+            .Single(candidate => candidate.Name.StartsWith(name, StringComparison.Ordinal));
+        return TestRun.Execute(scenario, scenario.Generate(1), create);
+    }
 
     // This runs what Check does, without the cost of shrinking and drawing.
     private static Violation? FirstViolation(int stage, Func<Peers, NodeDisk, RaftServer> create) =>

@@ -14,9 +14,17 @@ internal static class Designs
         },
         ["fastest"] = new() { MaxTimeoutMs = 250, HeartbeatMs = 20, AppendsNoOp = true, ForwardsRequests = true },
         ["batches"] = new() { MaxTimeoutMs = 600, HeartbeatMs = 75, MaxBatch = 4, AppendsNoOp = true },
+        ["chatty"] = new() { HeartbeatMs = 20, MaxBatch = 1 },
+        ["pipelined"] = new() { MaxBatch = 16, Pipelines = true },
+        ["check quorum"] = new() { ChecksQuorum = true },
+        ["read index"] = new() { AppendsNoOp = true, UsesReadIndex = true },
     };
 
     public static Func<Peers, NodeDisk, RaftServer> Create(string design, Bug bug = Bug.None) => design == "tuned"
         ? (peers, disk) => new TunedRaft(peers, disk, bug)
         : (peers, disk) => new TextbookRaft(peers, disk, Options[design], bug);
+
+    /// <summary>Returns a design with ReadIndex and a no-op entry that limits the entries per message.</summary>
+    public static Func<Peers, NodeDisk, RaftServer> WithBatchSize(int size, Bug bug = Bug.None) =>
+        (peers, disk) => new TextbookRaft(peers, disk, Options["read index"] with { MaxBatch = size }, bug);
 }

@@ -19,11 +19,20 @@ internal sealed record TextbookOptions
     public bool WaitsForHeartbeat { get; init; }
 
     public bool ForwardsRequests { get; init; }
+
+    /// <summary>Whether the leader advances nextIndex as it sends, instead of waiting for the reply.</summary>
+    public bool Pipelines { get; init; }
+
+    /// <summary>Whether a leader steps down if no majority has replied within its election timeout.</summary>
+    public bool ChecksQuorum { get; init; }
+
+    /// <summary>Whether reads bypass the log. It needs <see cref="AppendsNoOp"/>.</summary>
+    public bool UsesReadIndex { get; init; }
 }
 
 /// <summary>
-/// Figure 2 with nothing added: nextIndex goes back one entry at a time, and reads go through the log. It persists only
-/// when it sends to another server, so it may forget a term or an entry that it has told no one about.
+/// Figure 2, by default with nothing added: nextIndex goes back one entry at a time, and reads go through the log. It
+/// persists only when it sends to another server, so it may forget a term or an entry that it has told no one about.
 /// </summary>
 internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions options, Bug bug = Bug.None)
     : RaftServer(peers)
@@ -34,7 +43,10 @@ internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions o
     private readonly Dictionary<string, string> _values = [];
     private readonly Dictionary<string, (int SequenceNum, string Result)> _sessions = [];
     private readonly Dictionary<int, Message> _waiting = [];
+    private readonly HashSet<string> _responsive = [];
+    private readonly Dictionary<string, int> _confirmedRound = [];
     private List<Entry> _log = [];
+    private int _round;
     private int _term;
     private string? _votedFor;
     private string? _leader;
@@ -77,7 +89,8 @@ internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions o
                     CountVote(message.From);
                 break;
             case AppendEntries request:
-                SendRpc(message.From, new Appended(_term, Append(message.From, request), request.LastIndex));
+                var success = Append(message.From, request);
+                SendRpc(message.From, new Appended(_term, success, request.LastIndex, request.Round));
                 break;
             case Appended reply when _isLeader && (reply.Term == _term || bug == Bug.AcceptsStaleReplies):
                 OnAppended(message.From, reply);
@@ -111,14 +124,28 @@ internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions o
         var rangeMs = options.MaxTimeoutMs - options.MinTimeoutMs;
         var extraMs = bug == Bug.FixedElectionTimeout ? 0 : Node.Random.Next(rangeMs);
         _electionTimer?.Dispose();
-        _electionTimer = After((options.MinTimeoutMs + extraMs).Milliseconds, "election timeout", Campaign);
+        _electionTimer = After((options.MinTimeoutMs + extraMs).Milliseconds, "election timeout", OnElectionTimeout);
+    }
+
+    private void OnElectionTimeout()
+    {
+        if (!_isLeader || bug != Bug.LeaderStopsItsTimer)
+            ResetElectionTimer();
+        if (!_isLeader)
+        {
+            Campaign();
+        }
+        else if (options.ChecksQuorum && 1 + _responsive.Count < Majority)
+        {
+            _isLeader = false;
+            _votedFor = bug == Bug.ClearsVoteOnLosingQuorum ? null : _votedFor;
+        }
+
+        _responsive.Clear();
     }
 
     private void Campaign()
     {
-        ResetElectionTimer();
-        if (_isLeader)
-            return;
         (_term, _isCandidate, _leader) = (_term + 1, true, null);
         _votedFor = bug == Bug.DoesNotRecordOwnVote ? null : Me;
         _votes.RemoveAll(voter => bug != Bug.KeepsVotesAcrossTerms || voter == Me);
@@ -152,6 +179,7 @@ internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions o
         if (_votes.Count < Majority)
             return;
         (_isLeader, _isCandidate) = (true, false);
+        _responsive.UnionWith(_votes.Where(name => name != Me));
         foreach (var peer in Peers)
         {
             _nextIndex[peer] = _log.Count + 1;
@@ -179,7 +207,9 @@ internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions o
     {
         var prev = Math.Min(_nextIndex[peer] - 1, _log.Count);
         Entry[] entries = [.. _log.Skip(prev).Take(withEntries ? options.MaxBatch : 0)];
-        SendRpc(peer, new AppendEntries(_term, prev, TermAt(prev), entries, _commitIndex));
+        SendRpc(peer, new AppendEntries(_term, prev, TermAt(prev), entries, _commitIndex, _round));
+        if (options.Pipelines && _matchIndex[peer] > 0)
+            _nextIndex[peer] += entries.Length;
     }
 
     private bool Append(string leader, AppendEntries request)
@@ -189,10 +219,11 @@ internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions o
         (_isCandidate, _leader) = (false, leader);
         if (bug == Bug.ClearsVoteOnHeartbeat)
             _votedFor = null;
-        if (bug != Bug.HeartbeatDoesNotResetTimer)
-            ResetElectionTimer();
         var index = request.PrevLogIndex;
-        if (index > _log.Count || (TermAt(index) != request.PrevLogTerm && bug != Bug.NoPrevLogTermCheck))
+        var matches = index <= _log.Count && (TermAt(index) == request.PrevLogTerm || bug == Bug.NoPrevLogTermCheck);
+        if (bug != Bug.HeartbeatDoesNotResetTimer && (matches || bug != Bug.RejectionDoesNotResetTimer))
+            ResetElectionTimer();
+        if (!matches)
             return false;
 
         var length = _log.Count;
@@ -207,28 +238,43 @@ internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions o
         }
 
         _isLogDirty &= bug != Bug.ForgetsOverwrittenEntries || _log.Count != length;
-        Commit(Math.Min(request.LeaderCommit, bug == Bug.CommitsBeyondLastNewEntry ? _log.Count : index));
+        if (request.Entries.Length > 0 || bug != Bug.IgnoresCommitInHeartbeat)
+            Commit(Math.Min(request.LeaderCommit, bug == Bug.CommitsBeyondLastNewEntry ? _log.Count : index));
         return true;
     }
 
     private void OnAppended(string peer, Appended reply)
     {
+        _responsive.Add(peer);
         if (reply.Success)
         {
             var match = bug == Bug.MatchIndexFromLogLength ? _log.Count : reply.LastIndex;
             _matchIndex[peer] = Math.Max(_matchIndex[peer], match);
-            _nextIndex[peer] = _matchIndex[peer] + 1;
+            _nextIndex[peer] = Math.Max(_matchIndex[peer] + 1, options.Pipelines ? _nextIndex[peer] : 0);
+            _confirmedRound[peer] = Math.Max(_confirmedRound.GetValueOrDefault(peer), reply.Round);
             var stored = Math.Min(_log.Count, _matchIndex.Values.OrderDescending().ElementAt(Majority - 2));
             if (TermAt(stored) == _term || bug == Bug.CommitsOldTermByCounting)
                 Commit(stored);
         }
         else
         {
-            _nextIndex[peer] = Math.Max(1, _nextIndex[peer] - 1);
+            var isPipelining = options.Pipelines && _matchIndex[peer] > 0;
+            _nextIndex[peer] = isPipelining ? _matchIndex[peer] + 1 : Math.Max(1, _nextIndex[peer] - 1);
         }
 
-        if (_nextIndex[peer] <= _log.Count && !options.WaitsForHeartbeat)
+        var stalls = bug == Bug.SendsEntriesOnlyWhenPrompted && reply.Success;
+        if (_nextIndex[peer] <= _log.Count && !options.WaitsForHeartbeat && !stalls)
             Replicate(peer, withEntries: true);
+    }
+
+    private void Read(Message message, string key)
+    {
+        var (term, round) = (_term, ++_round);
+        Broadcast(withEntries: false);
+        Until(
+            () => _isLeader && _term == term && (TermAt(_commitIndex) == term || bug == Bug.ReadsBeforeNoOpCommits)
+                && 1 + _confirmedRound.Values.Count(confirmed => confirmed >= round) >= Majority,
+            () => Reply(message, new ClientResponse(true, _values.GetValueOrDefault(key, ""))));
     }
 
     private void OnRequest(Message message)
@@ -241,6 +287,10 @@ internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions o
         else if (bug == Bug.ReadsLocally && request.Kind == RequestKind.Get)
         {
             Reply(message, new ClientResponse(true, _values.GetValueOrDefault(request.Key, "")));
+        }
+        else if (options.UsesReadIndex && request.Kind == RequestKind.Get)
+        {
+            Read(message, request.Key);
         }
         else if (bug == Bug.DeduplicatesOnlyOnArrival && IsDuplicate(request))
         {
@@ -298,13 +348,13 @@ internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions o
 
     private sealed record Vote(int Term, bool Granted) : Rpc(Term);
 
-    private sealed record AppendEntries(int Term, int PrevLogIndex, int PrevLogTerm, Entry[] Entries, int LeaderCommit)
-        : Rpc(Term)
+    private sealed record AppendEntries(
+        int Term, int PrevLogIndex, int PrevLogTerm, Entry[] Entries, int LeaderCommit, int Round) : Rpc(Term)
     {
         public int LastIndex => PrevLogIndex + Entries.Length;
     }
 
-    private sealed record Appended(int Term, bool Success, int LastIndex) : Rpc(Term);
+    private sealed record Appended(int Term, bool Success, int LastIndex, int Round) : Rpc(Term);
 
     private sealed record Forwarded(Message Original);
 }

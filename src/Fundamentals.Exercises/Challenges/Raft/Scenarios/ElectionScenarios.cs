@@ -16,6 +16,7 @@ internal static class ElectionScenarios
         Directed("A minority with duplicated messages", servers: 5, seeds: 3, DuplicatedVotes),
         Directed("A candidate reaches one voter at a time", servers: 5, seeds: 2, OneVoterAtATime),
         Directed("A vote arrives a term late", servers: 3, seeds: 12, LateVote),
+        Directed("A leader loses its majority, and a rival wakes up", servers: 3, seeds: 6, SleepingRival),
         Random(servers: 3, seeds: 24, crashes: false, ElectAfterFaults),
         Random(servers: 5, seeds: 12, crashes: false, ElectAfterFaults),
     ];
@@ -53,7 +54,7 @@ internal static class ElectionScenarios
         var leader = cluster[cluster.AwaitLeader(cluster.All)];
         var term = leader.Term;
         if (cluster.WaitFor(() => !leader.IsLeader || leader.Term != term, withinMs: 2000))
-            cluster.Monitor.FailToProgress(RaftProperty.StableLeadership, $"{leader.Name} stopped leading term {term}");
+            cluster.Run.Fail(RaftProperty.StableLeadership.ViolatedBy($"{leader.Name} stopped leading term {term}"));
     }
 
     private static void IsolatedLeader(ClusterDriver cluster)
@@ -149,6 +150,31 @@ internal static class ElectionScenarios
             cluster.WaitFor(() => cluster[candidate].Term > term, withinMs: 1500);
             cluster.Faults.Release();
             cluster.Wait(20);
+        }
+
+        HealAndElect(cluster);
+    }
+
+    // With CheckQuorum, the leader steps down within its term. A rival that slept through the election then campaigns
+    // for that same term. With pre-vote, it has to fall asleep while the replies to its poll are on their way.
+    private static void SleepingRival(ClusterDriver cluster)
+    {
+        if (cluster.WaitForAny(cluster.All, server => server.HasSent) is { } first)
+        {
+            var isPolling = cluster[first].Term == 0;
+            var rival = isPolling ? first : cluster.Others(first)[0];
+            var pause = cluster.Faults.Pause(rival);
+            cluster.Wait(isPolling ? 11 : 0);
+            cluster.Separate(rival);
+            var leader = cluster[cluster.AwaitLeader(cluster.Others(rival))];
+            var voter = cluster.Others(rival, leader.Name)[0];
+            cluster.Faults.Isolate(voter);
+
+            // Waiting the whole time also lets the others time out, which with pre-vote leaves their term unchanged.
+            cluster.WaitFor(() => !leader.IsLeader && !cluster.IsEvenSeed, withinMs: 1500);
+            cluster.Separate(cluster.IsEvenSeed ? leader.Name : voter);
+            pause.Dispose();
+            cluster.Wait(600);
         }
 
         HealAndElect(cluster);

@@ -4,9 +4,12 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Challenges;
 
-/// <summary>Creates the two kinds of Raft scenario.</summary>
+/// <summary>Creates the Raft scenarios.</summary>
 internal static class RaftScenario
 {
+    /// <summary>The number of entries in a long log. It exceeds the usual limits on the size of a batch.</summary>
+    public const int LongLog = 300;
+
     /// <summary>How long the faults of a random scenario last.</summary>
     public static readonly TimeSpan FaultPeriod = 4.Seconds;
 
@@ -28,6 +31,9 @@ internal static class RaftScenario
             Seeds = seeds,
             Link = ClusterDriver.ReliableLink,
         };
+
+    /// <summary>Raises a scenario's budget, because sending a long log one entry at a time takes many messages.</summary>
+    public static Scenario WithLongLogs(this Scenario scenario) => scenario with { MaxActions = 500_000 };
 
     /// <summary>Creates a scenario with an unreliable network and a random fault schedule.</summary>
     public static Scenario Random(int servers, int seeds, bool crashes, Action<ClusterDriver> script)

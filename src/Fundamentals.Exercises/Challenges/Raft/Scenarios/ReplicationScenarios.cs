@@ -9,14 +9,17 @@ internal static class ReplicationScenarios
     public static IReadOnlyList<Scenario> All { get; } =
     [
         Directed("Commands without faults", servers: 3, seeds: 2, StreamOfCommands),
+        Directed("The last command's messages are lost", servers: 3, seeds: 4, LostLastCommand),
         Directed("A follower falls behind and runs for election", servers: 3, seeds: 3, LaggingFollower),
         Directed("A leader in a minority", servers: 5, seeds: 3, LeaderInMinority),
         Directed("A deposed leader's messages arrive late", servers: 3, seeds: 3, DeposedLeader),
         Directed("A longer log with an older term", servers: 3, seeds: 4, LongerButOlderLog),
+        Directed("Only the deposed leader can win", servers: 3, seeds: 2, IndispensableLeader),
         Directed("Old messages arrive again", servers: 3, seeds: 2, DelayedDuplicates),
         Directed("Several rejections arrive at once", servers: 3, seeds: 2, BurstOfRejections),
         Directed("A reply arrives two terms late", servers: 5, seeds: 6, LateReply),
         Directed("Figure 8", servers: 3, seeds: 4, Figure8),
+        .. LongLogScenarios.All,
         Random(servers: 3, seeds: 24, crashes: false, SubmitDuringFaults),
         Random(servers: 5, seeds: 8, crashes: false, SubmitDuringFaults),
     ];
@@ -37,6 +40,7 @@ internal static class ReplicationScenarios
     public static void HealAndCommit(ClusterDriver cluster)
     {
         cluster.Heal();
+        cluster.CommitLatest(cluster.All);
         cluster.Commit(cluster.All);
     }
 
@@ -50,6 +54,27 @@ internal static class ReplicationScenarios
         return leader;
     }
 
+    /// <summary>
+    /// Plays Figure 8 of the paper, on three servers and with partitions instead of crashes. It ends when the re-elected
+    /// leader has heard that a majority stores some of its old entries, and returns that leader if it gets that far.
+    /// </summary>
+    /// <remarks>If the count exceeds a leader's batch size, it sends some of the entries without its no-op.</remarks>
+    public static string? ReplicateOldEntries(ClusterDriver cluster, int count)
+    {
+        var first = StrandEntries(cluster, count);
+        if (cluster.WaitForAny(cluster.Others(first), server => server.IsLeader) is not { } second)
+            return null;
+        var follower = cluster[cluster.Others(first, second)[0]];
+        var length = follower.Log.Count;
+        cluster.Separate(second);
+        cluster.Submit(second);
+        if (!cluster.TryElect(first) || !cluster.WaitFor(() => follower.Log.Count > length, 3000 + (100 * count)))
+            return null;
+        cluster.Faults.PartitionOneWay(first, follower.Name);
+        cluster.Wait(20);
+        return first;
+    }
+
     // The shorter gaps make a reply arrive just after the leader has appended another entry.
     private static void StreamOfCommands(ClusterDriver cluster)
     {
@@ -61,6 +86,24 @@ internal static class ReplicationScenarios
         }
 
         cluster.Commit(cluster.All);
+    }
+
+    // The partitions are too short to cause an election, so only this leader's heartbeats can repair the loss.
+    private static void LostLastCommand(ClusterDriver cluster)
+    {
+        var leader = cluster.Commit(cluster.All);
+        var followers = cluster.Others(leader);
+        foreach (var (from, to) in (ReadOnlySpan<(string[], string[])>)
+            [([leader], followers), ([leader], followers[..1]), (followers, [leader])])
+        {
+            using (cluster.Faults.PartitionOneWay(from, to))
+            {
+                cluster.Submit(leader);
+                cluster.Wait(cluster.IsEvenSeed ? 60 : 20);
+            }
+
+            cluster.CommitLatest(cluster.All);
+        }
     }
 
     private static void LaggingFollower(ClusterDriver cluster)
@@ -118,6 +161,18 @@ internal static class ReplicationScenarios
         var second = cluster.Commit(cluster.Others(first));
         cluster.Separate(second);
         cluster.TryElect(first, withinMs: 2000);
+        cluster.Commit(cluster.Others(second));
+        HealAndCommit(cluster);
+    }
+
+    // The first leader has the longest log, so once it has stepped down, only its own election timer restores progress.
+    private static void IndispensableLeader(ClusterDriver cluster)
+    {
+        var first = StrandEntries(cluster, count: 1);
+        var second = cluster.AwaitLeader(cluster.Others(first));
+        cluster.Faults.Isolate(second);
+        cluster.Wait(1500);
+        cluster.Separate(second);
         cluster.Commit(cluster.Others(second));
         HealAndCommit(cluster);
     }
@@ -188,24 +243,12 @@ internal static class ReplicationScenarios
         HealAndCommit(cluster);
     }
 
-    // Figure 8 of the paper, on three servers and with partitions instead of crashes.
     private static void Figure8(ClusterDriver cluster)
     {
-        // With this many entries, a leader that limits its batches sends some of them without its no-op.
-        var first = StrandEntries(cluster, count: 10);
-        if (cluster.WaitForAny(cluster.Others(first), server => server.IsLeader) is { } second)
+        if (ReplicateOldEntries(cluster, count: 10) is { } leader)
         {
-            var follower = cluster[cluster.Others(first, second)[0]];
-            var length = follower.Log.Count;
-            cluster.Separate(second);
-            cluster.Submit(second);
-            if (cluster.TryElect(first) && cluster.WaitFor(() => follower.Log.Count > length))
-            {
-                cluster.Faults.PartitionOneWay(first, follower.Name);
-                cluster.Wait(20);
-                cluster.Separate(first);
-                cluster.Commit(cluster.Others(first));
-            }
+            cluster.Separate(leader);
+            cluster.Commit(cluster.Others(leader));
         }
 
         HealAndCommit(cluster);

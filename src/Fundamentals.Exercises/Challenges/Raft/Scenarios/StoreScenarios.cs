@@ -21,6 +21,7 @@ internal static class StoreScenarios
         Directed("A deposed leader gets a read, then an old reply", seeds: 2, ReadBeforeOldReply),
         Directed("A leader in a minority gets a read", seeds: 1, ReadInMinority, servers: 5),
         Directed("A new leader gets a read", seeds: 3, ReadAtNewLeader),
+        Directed("A new leader gets reads while its follower is far behind", seeds: 1, ReadDuringCatchUp).WithLongLogs(),
         Directed("A deposed leader's entries are overwritten", seeds: 3, OverwrittenRequests),
         Random(servers: 3, seeds: 14),
         Random(servers: 5, seeds: 4),
@@ -148,6 +149,25 @@ internal static class StoreScenarios
         cluster.Faults.Crash(leader);
         cluster.Faults.Heal();
         clients.Execute("bob", Get, cluster.WaitForAny(cluster.Others(leader), server => server.IsLeader));
+    }
+
+    // As above, but the follower needs many batches, and its replies confirm the leader long before anything commits.
+    private static void ReadDuringCatchUp(ClusterDriver cluster, StoreClients clients, string leader)
+    {
+        var follower = cluster[cluster.Others(leader)[0]];
+        cluster.Separate(follower.Name);
+        for (var i = 0; i < RaftScenario.LongLog; i++)
+            clients.Execute("cho", Put, leader, key: "y");
+        clients.Execute("ann", Append, leader);
+        cluster.Separate(leader);
+        var length = follower.Log.Count;
+        var successor = cluster.AwaitLeader(cluster.Others(leader));
+
+        // One read waits from the start. In case the leader refuses or drops it, another follows the first batch.
+        clients.Timeout = 5.Seconds;
+        clients.Begin("bob", Get, successor);
+        cluster.Run.RunUntil(() => follower.Log.Count > length, cluster.Deadline);
+        clients.Execute("ann", Get, successor);
     }
 
     // Two clients are still waiting at the old leader when it applies other requests at their entries' indexes.
