@@ -32,7 +32,8 @@ public static class Challenge4
         "When a reply arrives, the leader's log may have grown since it sent the request. What does the reply prove?",
         "A successful reply proves that the follower matches up to prevLogIndex plus the number of entries in that "
         + "request, so send that index back. A follower deletes entries only where their terms conflict, and commits "
-        + "no further than that same index. A voter compares last terms first, then lengths.",
+        + "no further than that same index, on heartbeats too. Heartbeats also resend what a follower lacks. "
+        + "A voter compares last terms first, then lengths.",
         "On success, set matchIndex[peer] = Math.Max(matchIndex[peer], reply.MatchIndex) and nextIndex[peer] one "
         + "higher. On failure, lower nextIndex[peer], but not below matchIndex[peer] + 1, and resend. Commit the "
         + "highest n with TermAt(n) == currentTerm that a majority stores, counting the leader.");
