@@ -37,7 +37,7 @@ internal sealed class CoalescingRun
 
     private readonly ManualScheduler _scheduler = new();
     private readonly List<Load> _loads = [];
-    private LoadAction _call;
+    private LoadAction _action;
     private bool _hasRetried;
 
     public Finding? Play(Func<Loader, Loader> answer, IReadOnlyList<LoadStep> steps)
@@ -61,8 +61,8 @@ internal sealed class CoalescingRun
             + "because the check can't follow Task.Run to the thread pool.",
         { Source.Task.IsCanceled: true } => "Your function remembers a canceled load, so the key can never be loaded "
             + "again. A canceled task is neither successful nor faulted. Remove the entry however the load ends.",
-        { Source.Task.IsFaulted: true, IsInstant: false } => "Your function remembers a failed load, so the key can never be loaded "
-            + "again. Remove the entry in a finally block.",
+        { Source.Task.IsFaulted: true, IsInstant: false } => "Your function remembers a failed load, so the key can "
+            + "never be loaded again. Remove the entry in a finally block.",
         { IsInstant: true } => "Your function remembers a load that completed synchronously. Its cleanup probably "
             + "ran before the task was added to the dictionary.",
         _ => "Your function reuses a finished load, which makes it a cache that never expires. Remove the entry when "
@@ -109,7 +109,7 @@ internal sealed class CoalescingRun
     {
         foreach (var (index, step) in steps.Index())
         {
-            _call = step.Action;
+            _action = step.Action;
             var finding = step.Action switch
             {
                 _ when step.IsRetried => EndAndRetry(get, step),
@@ -125,10 +125,11 @@ internal sealed class CoalescingRun
 
     private Task<int> StartLoad(string key)
     {
-        var load = new Load(key, 101 + _loads.Count, _call is LoadAction.CallInstant or LoadAction.CallInstantFailure);
+        var isInstant = _action is LoadAction.CallInstant or LoadAction.CallInstantFailure;
+        var load = new Load(key, 101 + _loads.Count, isInstant);
         _loads.Add(load);
-        if (load.IsInstant)
-            load.End(_call == LoadAction.CallInstant ? LoadAction.Succeed : LoadAction.Fail);
+        if (isInstant)
+            load.End(_action == LoadAction.CallInstant ? LoadAction.Succeed : LoadAction.Fail);
         return load.Source.Task;
     }
 
@@ -169,7 +170,7 @@ internal sealed class CoalescingRun
         if (_loads.Count > count + 1)
             return ExtraLoad();
 
-        // A retry that gets ahead of the cleanup may still see the old load's failure, which costs the database nothing.
+        // A retry that gets ahead of the cleanup may see the old failure, which costs the database nothing.
         foreach (var retry in retries.Where(retry => retry.IsCompleted).Select(retry => retry.GetAwaiter().GetResult()))
             (retry.IsCompleted ? load : _loads[^1]).Callers.Add(retry);
         return CheckCallers(load);

@@ -19,7 +19,8 @@ public sealed class ClusterReportTests
         var lines = TestRun.Execute(scenario, scenario.Generate(1), Designs.Create("textbook")).DescribeNodes!()
             .Split('\n');
 
-        Assert.Contains($"{leader}: down (before it crashed: leader of term 1, log terms [1×20], lastApplied 20)", lines);
-        Assert.Contains($"{follower}: term 1, log terms [1×20], lastApplied 20 (paused)", lines);
+        const string State = "term 1, log terms [1×20], lastApplied 20";
+        Assert.Contains($"{leader}: down (before it crashed: leader of {State})", lines);
+        Assert.Contains($"{follower}: {State} (paused)", lines);
     }
 }

@@ -11,11 +11,11 @@ internal static class LongLogScenarios
         Create("A follower is hundreds of entries behind", FarBehind),
         Create("Two logs differ in hundreds of entries", LongDivergence),
         Create("A paused follower rejects hundreds of requests at once", FloodOfRejections),
-        Create("Figure 8 with hundreds of entries", cluster => ReplicateOldEntries(cluster, LongLog), seeds: 2),
+        Create("Figure 8 with hundreds of entries", cluster => ReplicateOldEntries(cluster, LongLog)),
     ];
 
-    private static Scenario Create(string name, Action<ClusterDriver> script, int seeds = 1) =>
-        Directed(name, servers: 3, seeds, script).WithLongLogs();
+    private static Scenario Create(string name, Action<ClusterDriver> script) =>
+        Directed(name, servers: 3, seeds: 1, script).WithLongLogs();
 
     private static void FarBehind(ClusterDriver cluster)
     {

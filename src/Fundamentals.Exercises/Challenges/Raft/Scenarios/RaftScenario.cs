@@ -32,7 +32,7 @@ internal static class RaftScenario
             Link = ClusterDriver.ReliableLink,
         };
 
-    /// <summary>Raises a scenario's budget, because sending a long log one entry at a time takes many messages.</summary>
+    /// <summary>Raises a scenario's budget, for designs that send a long log one entry at a time.</summary>
     public static Scenario WithLongLogs(this Scenario scenario) => scenario with { MaxActions = 500_000 };
 
     /// <summary>Creates a scenario with an unreliable network and a random fault schedule.</summary>

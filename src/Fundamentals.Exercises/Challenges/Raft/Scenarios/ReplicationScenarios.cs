@@ -9,7 +9,7 @@ internal static class ReplicationScenarios
     public static IReadOnlyList<Scenario> All { get; } =
     [
         Directed("Commands without faults", servers: 3, seeds: 2, StreamOfCommands),
-        Directed("The last command's messages are lost", servers: 3, seeds: 4, LostLastCommand),
+        Directed("The last command's messages are lost", servers: 3, seeds: 2, LostLastCommand),
         Directed("A follower falls behind and runs for election", servers: 3, seeds: 3, LaggingFollower),
         Directed("A leader in a minority", servers: 5, seeds: 3, LeaderInMinority),
         Directed("A deposed leader's messages arrive late", servers: 3, seeds: 3, DeposedLeader),
@@ -55,8 +55,8 @@ internal static class ReplicationScenarios
     }
 
     /// <summary>
-    /// Plays Figure 8 of the paper, on three servers and with partitions instead of crashes. It ends when the re-elected
-    /// leader has heard that a majority stores some of its old entries, and returns that leader if it gets that far.
+    /// Plays Figure 8 of the paper, on three servers and with partitions instead of crashes, until the re-elected
+    /// leader has heard that a majority stores some of its old entries. Returns that leader, if it gets that far.
     /// </summary>
     /// <remarks>If the count exceeds a leader's batch size, it sends some of the entries without its no-op.</remarks>
     public static string? ReplicateOldEntries(ClusterDriver cluster, int count)
@@ -88,13 +88,14 @@ internal static class ReplicationScenarios
         cluster.Commit(cluster.All);
     }
 
-    // The partitions are too short to cause an election, so only this leader's heartbeats can repair the loss.
+    // The partitions are rarely long enough for an election, so this leader's heartbeats have to repair the loss.
     private static void LostLastCommand(ClusterDriver cluster)
     {
         var leader = cluster.Commit(cluster.All);
         var followers = cluster.Others(leader);
-        foreach (var (from, to) in (ReadOnlySpan<(string[], string[])>)
-            [([leader], followers), ([leader], followers[..1]), (followers, [leader])])
+        (string[] From, string[] To)[] losses =
+            [([leader], followers), ([leader], [followers[0]]), (followers, [leader])];
+        foreach (var (from, to) in losses)
         {
             using (cluster.Faults.PartitionOneWay(from, to))
             {

@@ -21,7 +21,7 @@ internal static class StoreScenarios
         Directed("A deposed leader gets a read, then an old reply", seeds: 2, ReadBeforeOldReply),
         Directed("A leader in a minority gets a read", seeds: 1, ReadInMinority, servers: 5),
         Directed("A new leader gets a read", seeds: 3, ReadAtNewLeader),
-        Directed("A new leader gets reads while its follower is far behind", seeds: 1, ReadDuringCatchUp).WithLongLogs(),
+        Directed("A new leader gets reads while a follower catches up", seeds: 1, ReadDuringCatchUp).WithLongLogs(),
         Directed("A deposed leader's entries are overwritten", seeds: 3, OverwrittenRequests),
         Random(servers: 3, seeds: 14),
         Random(servers: 5, seeds: 4),
