@@ -95,7 +95,6 @@ public sealed class Challenge4Tests : IDisposable
     [Theory]
     [InlineData("textbook", Bug.ForgetsOwnVote, 3, "Election Safety")]
     [InlineData("textbook", Bug.RetriedGetHasNoValue, 4, "Linearizability")]
-    [InlineData("textbook", Bug.LeaderStopsItsTimer, 2, "Election liveness")]
     [InlineData("check quorum", Bug.ClearsVoteOnLosingQuorum, 1, "Election Safety")]
     [InlineData("tuned", Bug.ReadsBeforeNoOpCommits, 4, "Linearizability")]
     [InlineData("tuned", Bug.ConfirmsReadWithOldReply, 4, "Linearizability")]
@@ -121,8 +120,21 @@ public sealed class Challenge4Tests : IDisposable
     [InlineData(Bug.ReadsBeforeNoOpCommits, "A new leader gets reads while", "Linearizability")]
     public void Scenarios_BugThatLargeBatchesHide_IsExposedByALongLog(Bug bug, string scenario, string property)
     {
-        Assert.Equal(property, Run(scenario, Designs.WithBatchSize(100, bug)).Violation?.Property.Name);
-        Assert.Null(Run(scenario, Designs.WithBatchSize(100)).Violation);
+        Violation? RunWith(Bug planted) =>
+            Run(scenario, Designs.WithBatchSize(100, planted, waitsForHeartbeat: true)).Violation;
+
+        Assert.Equal(property, RunWith(bug)?.Property.Name);
+        Assert.Null(RunWith(Bug.None));
+    }
+
+    [Theory]
+    [InlineData("textbook")]
+    [InlineData("check quorum")]
+    public void Scenarios_DeposedLeaderHasNoElectionTimer_ElectNoLeader(string design)
+    {
+        var run = Run("Only the deposed leader can win", Designs.Create(design, Bug.LeaderStopsItsTimer));
+
+        Assert.Equal("Election liveness", run.Violation?.Property.Name);
     }
 
     [Theory]

@@ -25,6 +25,10 @@ internal static class Designs
         : (peers, disk) => new TextbookRaft(peers, disk, Options[design], bug);
 
     /// <summary>Returns a design with ReadIndex and a no-op entry that limits the entries per message.</summary>
-    public static Func<Peers, NodeDisk, RaftServer> WithBatchSize(int size, Bug bug = Bug.None) =>
-        (peers, disk) => new TextbookRaft(peers, disk, Options["read index"] with { MaxBatch = size }, bug);
+    public static Func<Peers, NodeDisk, RaftServer> WithBatchSize(
+        int size, Bug bug = Bug.None, bool waitsForHeartbeat = false)
+    {
+        var options = Options["read index"] with { MaxBatch = size, WaitsForHeartbeat = waitsForHeartbeat };
+        return (peers, disk) => new TextbookRaft(peers, disk, options, bug);
+    }
 }
