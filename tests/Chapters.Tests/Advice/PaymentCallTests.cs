@@ -1,0 +1,92 @@
+namespace Chapters.Tests.Advice;
+
+/// <summary>Chapter 01's payment call never reports a charged card as declined.</summary>
+public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassFixture<PaymentCallTests.Chapter>
+{
+    [Theory]
+    [InlineData(200, "Paid after 1")]
+    [InlineData(402, "Declined after 1")]
+    [InlineData(409, "Unknown after 6")] // The first attempt is still in flight.
+    [InlineData(429, "Unknown after 6")] // A rate limiter doesn't know what an earlier attempt did.
+    [InlineData(500, "Unknown after 6")]
+    [InlineData(502, "Unknown after 6")]
+    [InlineData(503, "Unknown after 6")]
+    [InlineData(504, "Unknown after 6")]
+    public async Task PayWithRetries_EveryResponseHasThisStatus_RetriesOnlyUnknownOutcomes(int status, string expected) =>
+        Assert.Equal(expected, await chapter.RunAsync($"PayOnce(_ => HttpReply.Of({status}))"));
+
+    [Fact]
+    public async Task PayWithRetries_GatewayFailsAfterTheCharge_IsPaidWithOneCharge()
+    {
+        var result = await chapter.RunAsync("""
+            var keys = new HashSet<string>();
+            HttpReply ChargeThenFail(HttpCall request) => keys.Add(request.Payload["Idempotency-Key"]!)
+                ? ChargeCard(request) with { Status = 502 }
+                : HttpReply.OfText("paid");
+            $"{PayOnce(ChargeThenFail)}, charges: {charges.Count}"
+            """);
+
+        Assert.Equal("Paid after 2, charges: 1", result);
+    }
+
+    // The simulator can't break a connection, so this gives Pay a real HttpClient, without a timeout, on loopback.
+    [Theory]
+    [InlineData("")]
+    [InlineData(@"HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\npa")]
+    public async Task Pay_RealConnectionClosesBeforeTheResponseEnds_IsUnknown(string sent)
+    {
+        var source = chapter.Source("buy-run");
+        var pay = source[source.IndexOf("async Task<PaymentResult> Pay", StringComparison.Ordinal)..];
+
+        var result = await chapter.RunAsync($$"""
+            using System.Net.Sockets;
+
+            class LoopbackShop(int port)
+            {
+                public HttpClient Http(TimeSpan timeout) => new(new SocketsHttpHandler
+                {
+                    UseProxy = false,
+                    ConnectCallback = (_, _) => new(new TcpClient("127.0.0.1", port).GetStream()),
+                });
+            }
+
+            {{pay.Replace("Pay(Client", "PayOverTcp(LoopbackShop", StringComparison.Ordinal)}}
+
+            var listener = new TcpListener(System.Net.IPAddress.Loopback, 0);
+            listener.Start();
+            var port = ((System.Net.IPEndPoint)listener.LocalEndpoint).Port;
+            var payment = PayOverTcp(new LoopbackShop(port), "order 1");
+            using (listener)
+            using (var service = await listener.AcceptSocketAsync())
+            {
+                await service.ReceiveAsync(new byte[1000]);
+                service.Send("{{sent}}"u8);
+            }
+            (await payment).ToString()
+            """);
+
+        Assert.Equal("Unknown", result);
+    }
+
+    [Fact]
+    public async Task PaymentResult_NameUsedBySavedEdits_MeansUnknown() =>
+        Assert.Equal("Unknown", await chapter.RunAsync("PaymentResult.TimedOut.ToString()"));
+
+    public sealed class Chapter() : ReaderSession("01-fallacies.ipynb")
+    {
+        public override async ValueTask InitializeAsync()
+        {
+            await RunCellsAsync("setup", "buy-run", "world-run", "retry");
+            await RunAsync("""
+                string PayOnce(Func<HttpCall, HttpReply> handler)
+                {
+                    PaymentResult? result = null;
+                    var requestCount = 0;
+                    var service = HttpService.From(request => { requestCount++; return handler(request); });
+                    Simulate(new(), async shop => result = await PayWithRetries(shop, "order 1"), ("payment", service));
+                    return $"{result} after {requestCount}";
+                }
+                """);
+        }
+    }
+}

@@ -1,0 +1,85 @@
+using Fundamentals.Notebooks.Display;
+using Fundamentals.Notebooks.Documents;
+using Fundamentals.Notebooks.Session;
+
+namespace Chapters.Tests.Advice;
+
+/// <summary>Runs a notebook's own cells and listings, so that a test can't drift from what the text recommends.</summary>
+public abstract class ReaderSession(string notebook) : IAsyncLifetime
+{
+    private readonly CSharpSession _session = new(new SessionOptions { WorkingDirectory = Book.FolderOf(notebook) });
+
+    public static string SourceOf(string notebook, string cellId) =>
+        NotebookDocument.Load(Book.PathOf(notebook)).Cells.Single(cell => cell.Id == cellId).Source;
+
+    /// <summary>Gets the only fenced code block of a Markdown cell, without the line that names its language.</summary>
+    public static string ListingOf(string notebook, string cellId)
+    {
+        var parts = SourceOf(notebook, cellId).Split("```");
+        Assert.Equal(3, parts.Length);
+        return parts[1].Split('\n', 2)[1];
+    }
+
+    public string Source(string cellId) => SourceOf(notebook, cellId);
+
+    /// <summary>Runs code as a cell and returns its value as text. Fails the test if the cell fails.</summary>
+    public async Task<string?> RunAsync(string code)
+    {
+        List<CellOutput> outputs = [];
+        var result = await _session.RunAsync(code, 1, outputs.Add).WaitAsync(Patience.Limit);
+        Assert.True(result.Error is null, string.Join('\n', result.Error?.Traceback ?? []));
+        return outputs.OfType<ResultOutput>().SingleOrDefault()?.Data.Text;
+    }
+
+    public async Task RunCellsAsync(params string[] cellIds)
+    {
+        foreach (var id in cellIds)
+            await RunAsync(Source(id));
+    }
+
+    public abstract ValueTask InitializeAsync();
+
+    public virtual ValueTask DisposeAsync()
+    {
+        _session.Dispose();
+        GC.SuppressFinalize(this);
+        return ValueTask.CompletedTask;
+    }
+}
+
+/// <summary>A lab whose <c>start</c> cell has started PostgreSQL.</summary>
+public abstract class PostgresSession(string lab) : ReaderSession(lab)
+{
+    private bool _isStarted;
+
+    public override async ValueTask InitializeAsync()
+    {
+        await RunCellsAsync("setup");
+        if (await RunAsync("PostgresPair.Program.IsInstalled.ToString()") != "True")
+            return;
+        _isStarted = true;
+        await RunCellsAsync("start");
+    }
+
+    /// <summary>Skips the test if PostgreSQL isn't installed, and otherwise runs its cells and returns the last value.</summary>
+    public async Task<string?> RunOnPostgresAsync(params string[] cells)
+    {
+        Assert.SkipUnless(_isStarted, "No PostgreSQL. On Debian and Ubuntu: apt-get install postgresql");
+        string? value = null;
+        foreach (var cell in cells)
+            value = await RunAsync(cell);
+        return value;
+    }
+
+    public override async ValueTask DisposeAsync()
+    {
+        if (_isStarted)
+            await RunCellsAsync("stop");
+        await base.DisposeAsync();
+        GC.SuppressFinalize(this);
+    }
+}
+
+public sealed class PostgresServerSession() : PostgresSession("labs/9-isolation-levels.ipynb");
+
+public sealed class PostgresPairSession() : PostgresSession("labs/4-a-standby-that-lags.ipynb");
