@@ -36,6 +36,29 @@ public sealed partial class EfCoreConcurrencyTests
         AssertListingIsInThisFile();
     }
 
+    [Fact]
+    public async Task Retry_AfterAConflict_FailsAfterARepeatedQueryAndSucceedsAfterAReload()
+    {
+        var cancellation = TestContext.Current.CancellationToken;
+        await using var connection = new SqliteConnection("Data Source=:memory:");
+        await connection.OpenAsync(cancellation);
+        var options = new DbContextOptionsBuilder().UseSqlite(connection).Options;
+        await using ShopContext rival = new(options), db = new(options);
+        await db.Database.ExecuteSqlRawAsync(Schema(), cancellation);
+        var book = await db.Books.SingleAsync(cancellation);
+        await SellCopyAsync(rival, await rival.Books.SingleAsync(cancellation));
+        await Assert.ThrowsAsync<DbUpdateConcurrencyException>(() => SellCopyAsync(db, book));
+
+        var queriedAgain = await db.Books.SingleAsync(cancellation);
+        await Assert.ThrowsAsync<DbUpdateConcurrencyException>(() => SellCopyAsync(db, queriedAgain));
+        await db.Entry(book).ReloadAsync(cancellation);
+        await SellCopyAsync(db, book);
+
+        var saved = await db.Books.AsNoTracking().SingleAsync(cancellation);
+        Assert.Equal((8, 3), (saved.Stock, saved.Version));
+        Assert.Contains("`db.Entry(book).ReloadAsync()`", Cell("occ-why"));
+    }
+
     private static void AssertListingIsInThisFile()
     {
         var source = Whitespace().Replace(Read(ThisFile), " ");
