@@ -52,7 +52,9 @@ public sealed class EfCoreInboxTests(PostgresServerSession lab) : IClassFixture<
     [Fact]
     public async Task DebitOnce_DuplicateThenNewOrder_AcknowledgesAllAndDebitsEachOrderOnce() => Assert.Equal(
         "ack ack ack; debited 25",
-        await ConsumeAsync(Listing, """Report(await Deliver("a", 20), await Deliver("a", 20), await Deliver("b", 5))"""));
+        await ConsumeAsync(Listing, """
+            Report(await Deliver("a", 20), await Deliver("a", 20), await Deliver("b", 5))
+            """));
 
     [Fact]
     public async Task DebitOnce_ConcurrentDuplicates_AcknowledgesAllAndDebitsOnce() => Assert.Equal(

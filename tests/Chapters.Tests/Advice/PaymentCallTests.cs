@@ -12,7 +12,7 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
     [InlineData(502, "Unknown after 6")]
     [InlineData(503, "Unknown after 6")]
     [InlineData(504, "Unknown after 6")]
-    public async Task PayWithRetries_EveryResponseHasThisStatus_RetriesOnlyUnknownOutcomes(int status, string expected) =>
+    public async Task PayWithRetries_GivenAStatus_RetriesOnlyUnknownOutcomes(int status, string expected) =>
         Assert.Equal(expected, await chapter.RunAsync($"PayOnce(_ => HttpReply.Of({status}))"));
 
     [Fact]
@@ -83,7 +83,8 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
                     PaymentResult? result = null;
                     var requestCount = 0;
                     var service = HttpService.From(request => { requestCount++; return handler(request); });
-                    Simulate(new(), async shop => result = await PayWithRetries(shop, "order 1"), ("payment", service));
+                    async Task RunShop(Client shop) => result = await PayWithRetries(shop, "order 1");
+                    Simulate(new(), RunShop, ("payment", service));
                     return $"{result} after {requestCount}";
                 }
                 """);

@@ -4,7 +4,7 @@ using Fundamentals.Notebooks.Session;
 
 namespace Chapters.Tests.Advice;
 
-/// <summary>Runs a notebook's own cells and listings, so that a test can't drift from what the text recommends.</summary>
+/// <summary>Runs a notebook's own cells and listings, so that the text can't drift from its tests.</summary>
 public abstract class ReaderSession(string notebook) : IAsyncLifetime
 {
     private readonly CSharpSession _session = new(new SessionOptions { WorkingDirectory = Book.FolderOf(notebook) });
@@ -12,7 +12,7 @@ public abstract class ReaderSession(string notebook) : IAsyncLifetime
     public static string SourceOf(string notebook, string cellId) =>
         NotebookDocument.Load(Book.PathOf(notebook)).Cells.Single(cell => cell.Id == cellId).Source;
 
-    /// <summary>Gets the only fenced code block of a Markdown cell, without the line that names its language.</summary>
+    /// <summary>Gets the only fenced code block of a Markdown cell.</summary>
     public static string ListingOf(string notebook, string cellId)
     {
         var parts = SourceOf(notebook, cellId).Split("```");
@@ -26,7 +26,8 @@ public abstract class ReaderSession(string notebook) : IAsyncLifetime
     public async Task<string?> RunAsync(string code)
     {
         List<CellOutput> outputs = [];
-        var result = await _session.RunAsync(code, 1, outputs.Add).WaitAsync(Patience.Limit);
+        using var interrupt = new CancellationTokenSource(Patience.Limit);
+        var result = await _session.RunAsync(code, 1, outputs.Add, interrupt.Token);
         Assert.True(result.Error is null, string.Join('\n', result.Error?.Traceback ?? []));
         return outputs.OfType<ResultOutput>().SingleOrDefault()?.Data.Text;
     }
@@ -61,7 +62,7 @@ public abstract class PostgresSession(string lab) : ReaderSession(lab)
         await RunCellsAsync("start");
     }
 
-    /// <summary>Skips the test if PostgreSQL isn't installed, and otherwise runs its cells and returns the last value.</summary>
+    /// <summary>Runs cells and returns the last one's value. Skips the test if PostgreSQL isn't installed.</summary>
     public async Task<string?> RunOnPostgresAsync(params string[] cells)
     {
         Assert.SkipUnless(_isStarted, "No PostgreSQL. On Debian and Ubuntu: apt-get install postgresql");

@@ -21,7 +21,9 @@ public sealed class ReacquirableLockModelTests
     public void Release_SucceedsOnlyForTheHoldersLatestToken(string process, int token, bool succeeds)
     {
         bool IsLegalOutput(bool output) => IsLegal(
-            Acquire("a", 5, at: 0), Acquire("a", 6, at: 2), Operation.Of(process, "release", null, token, output, 4, 5));
+            Acquire("a", 5, at: 0),
+            Acquire("a", 6, at: 2),
+            Operation.Of(process, "release", null, token, output, 4, 5));
 
         Assert.Equal((true, false), (IsLegalOutput(succeeds), IsLegalOutput(!succeeds)));
     }
@@ -33,7 +35,9 @@ public sealed class ReacquirableLockModelTests
     {
         var release = Operation.Of("a", "release", null, token, null, 4, 5, Outcome.Unknown);
 
-        Assert.Equal(canFree, IsLegal(Acquire("a", 5, at: 0), Acquire("a", 6, at: 2), release, Acquire("b", 7, at: 6)));
+        var isLegal = IsLegal(Acquire("a", 5, at: 0), Acquire("a", 6, at: 2), release, Acquire("b", 7, at: 6));
+
+        Assert.Equal(canFree, isLegal);
     }
 
     [Fact]
