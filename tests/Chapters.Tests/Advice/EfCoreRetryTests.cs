@@ -25,7 +25,7 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
         Assert.Equal("Sold: 3. In stock: 0.", await SellAsync(lab.Source("ef-fix")));
 
     [Fact]
-    public async Task Retry_ClearsTheChangeTrackerAndNobodyTakesTurns_SellsTheStock()
+    public async Task Retry_ClearsTheChangeTrackerAndRivalsRunAtOnce_SellsTheStock()
     {
         var result = await SellAsync(lab.Source("ef-fix"), """
             var arrivals = 0;
@@ -87,6 +87,6 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
         Assert.Equal("Sold: 1. In stock: 2.", result);
     }
 
-    private Task<string?> SellAsync(params string[] cells) =>
-        lab.RunOnPostgresAsync(["const int stock = 3;", lab.Source("ef-model"), lab.Source("ef-sale"), .. cells]);
+    private Task<string?> SellAsync(params string[] cells) => lab.RunOnPostgresAsync(
+        ["const int stock = 3;", lab.Source("ef-model"), lab.Source("ef-sell"), lab.Source("ef-sale"), .. cells]);
 }
