@@ -107,7 +107,7 @@ internal sealed class BrowserSession
 
     private async Task<bool> ExecuteAsync(int run, string cell, string code)
     {
-        var sink = new OutputSink(output => _messages.Send(run, output), readLine: null);
+        var sink = new OutputSink(output => _messages.Send(run, output), readLine: null, OutputSize.BrowserLimit);
         OutputSink.Current = sink;
         try
         {
@@ -137,6 +137,7 @@ internal sealed class BrowserSession
         }
         finally
         {
+            sink.End();
             _messages.EndText();
             SendProgress();
         }

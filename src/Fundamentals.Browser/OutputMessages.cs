@@ -33,11 +33,17 @@ internal sealed class OutputMessages(string name)
             return;
         }
 
+        if (output is DisplayOutput { IsUpdate: true } update)
+        {
+            // An update adds nothing below the text, so the text can go on.
+            SendText();
+            Engine.Update($"{name}-{update.DisplayId}", _html.Render(output));
+            return;
+        }
+
         EndText();
         if (output is ClearOutput)
             Engine.Clear();
-        else if (output is DisplayOutput { IsUpdate: true } update)
-            Engine.Update($"{name}-{update.DisplayId}", _html.Render(output));
         else
             Engine.Output(run, _html.Render(output), output is DisplayOutput { DisplayId: { } id } ? $"{name}-{id}" : null);
     }

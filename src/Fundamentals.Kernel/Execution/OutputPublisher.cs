@@ -1,4 +1,3 @@
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Fundamentals.Kernel.Requests;
 using Fundamentals.Notebooks.Display;
@@ -11,9 +10,6 @@ namespace Fundamentals.Kernel.Execution;
 /// </summary>
 internal sealed class OutputPublisher : IDisposable
 {
-    /// <summary>How much console text of one cell is shown, and how much of one value: beyond, clients freeze.</summary>
-    private const int MaxText = 10_000_000;
-
     private static readonly TimeSpan FlushDelay = TimeSpan.FromMilliseconds(25);
 
     private readonly Lock _gate = new();
@@ -21,7 +17,6 @@ internal sealed class OutputPublisher : IDisposable
     private readonly int _executionCount;
     private readonly StreamBuffer _streams;
     private readonly Timer _timer;
-    private long _written;
     private bool _ended;
 
     /// <summary>Starts to publish for a request.</summary>
@@ -73,12 +68,6 @@ internal sealed class OutputPublisher : IDisposable
 
     private void AddStream(StreamOutput stream)
     {
-        var before = _written;
-        _written += stream.Text.Length;
-        if (before > MaxText)
-            return;
-        if (_written > MaxText)
-            stream = stream with { Text = stream.Text[..(int)(MaxText - before)] + $"\n… Output truncated: a cell may write {MaxText:N0} characters.\n" };
         var wasEmpty = _streams.IsEmpty;
         _streams.Add(stream);
         if (_ended)
@@ -133,19 +122,7 @@ internal sealed class OutputPublisher : IDisposable
 
     private static JsonObject Shown(MimeBundle data)
     {
-        var forms = Mime.Content(data);
-        foreach (var (type, form) in data.Data)
-        {
-            if (form.GetValueKind() != JsonValueKind.String || form.GetValue<string>() is not { Length: > MaxText } text)
-                continue;
-            // Half a picture or half a page is none.
-            if (type == MimeBundle.PlainText)
-                forms[type] = text[..MaxText] + $"\n… Output truncated: a value may show {MaxText:N0} characters.";
-            else
-                forms.Remove(type);
-        }
-
         var metadata = new JsonObject(data.Metadata.Select(entry => KeyValuePair.Create(entry.Key, (JsonNode?)entry.Value.DeepClone())));
-        return new JsonObject { ["data"] = forms, ["metadata"] = metadata };
+        return new JsonObject { ["data"] = Mime.Content(data), ["metadata"] = metadata };
     }
 }

@@ -67,7 +67,7 @@ public sealed partial class CSharpSession : IDisposable
         ArgumentNullException.ThrowIfNull(emit);
         OutputSink? sink = null;
         var interruption = new CellInterruption(() => sink!.Emit(new StreamOutput(StreamName.Stderr, CannotStop)));
-        sink = new OutputSink(emit, _options.ReadLine) { Interruption = interruption };
+        sink = new OutputSink(emit, _options.ReadLine, OutputSize.DesktopLimit) { Interruption = interruption };
         lock (_queueing)
         {
             var run = RunAfterAsync(_queue, code, $"Cell {cellNumber}", sink, interruption, interrupt);
@@ -207,6 +207,7 @@ public sealed partial class CSharpSession : IDisposable
         {
             interruption.Dispose();
             OutputSink.Current = null;
+            sink.End();
         }
     }
 

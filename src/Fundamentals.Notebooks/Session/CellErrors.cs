@@ -21,12 +21,13 @@ internal static partial class CellErrors
     /// <param name="failure">What was thrown.</param>
     /// <param name="cell">The cell's name in errors, such as "Cell 7".</param>
     /// <param name="cellsCanBeSkipped">Whether the cells above it might not have run.</param>
-    public static ErrorOutput From(Exception failure, string cell, bool cellsCanBeSkipped = false) => failure switch
-    {
-        CellCompilationException compilation => From(compilation, cell, cellsCanBeSkipped),
-        CellDirectiveException directive => From(directive, cell),
-        _ => Thrown(failure, cell),
-    };
+    public static ErrorOutput From(Exception failure, string cell, bool cellsCanBeSkipped = false) =>
+        Shortening.Shorten(failure switch
+        {
+            CellCompilationException compilation => From(compilation, cell, cellsCanBeSkipped),
+            CellDirectiveException directive => From(directive, cell),
+            _ => Thrown(failure, cell),
+        });
 
     /// <summary>The code did not compile.</summary>
     private static ErrorOutput From(CellCompilationException failure, string cell, bool cellsCanBeSkipped)

@@ -4,10 +4,10 @@ using Fundamentals.Notebooks.Display;
 namespace Fundamentals.Notebooks.Session;
 
 /// <summary>Takes what one cell puts out. It flows with the cell's execution context, to its tasks and threads too.</summary>
-internal sealed class OutputSink(Action<CellOutput> emit, Func<string, bool, string>? readLine)
+internal sealed class OutputSink(Action<CellOutput> emit, Func<string, bool, string>? readLine, OutputSize limit)
 {
     private static readonly AsyncLocal<OutputSink?> Flowing = new(CountThreads);
-    private readonly Lock _lock = new();
+    private readonly BoundedOutput _output = new(emit, limit);
     private int _otherThreads;
 
     /// <summary>Gets how many threads, apart from the session's own, run code of the cell right now.</summary>
@@ -26,11 +26,10 @@ internal sealed class OutputSink(Action<CellOutput> emit, Func<string, bool, str
         set => Flowing.Value = value;
     }
 
-    public void Emit(CellOutput output)
-    {
-        lock (_lock)
-            emit(output);
-    }
+    public void Emit(CellOutput output) => _output.Add(output);
+
+    /// <summary>Emits the output that was held back. Call it when the cell has ended.</summary>
+    public void End() => _output.End();
 
     public string ReadLine(string prompt, bool isPassword = false) => readLine is null
         ? throw new InvalidOperationException("This cell reads input, but this run is not interactive. Run it in VS Code or Jupyter, or set the value in code.")

@@ -41,7 +41,7 @@ internal sealed class WarmUp(string preamble, string workingDirectory)
     {
         var loadContext = new SessionLoadContext();
         var chain = new ScriptChain(new DirectiveResolver(workingDirectory, loadContext), new CellSourceResolver(workingDirectory), loadContext);
-        var sink = new OutputSink(static _ => { }, readLine: null);
+        var sink = new OutputSink(static _ => { }, readLine: null, OutputSize.DesktopLimit);
         foreach (var form in script.Prepend(preamble))
             yield return () => Run(chain, form, sink);
     }

@@ -118,16 +118,25 @@ public sealed class RunningKernelTests(RunningKernel kernel) : IClassFixture<Run
     }
 
     [Fact]
-    public void Output_FiftyMegabytes_IsTruncatedWithANote()
+    public void Output_FiftyMegabytes_KeepsItsStartAndEndAndSaysWhatIsLeftOut()
     {
-        var (reply, published) = _client.Run("var line = new string('x', 999); for (var i = 0; i < 50_000; i++) Console.WriteLine(line); new string('y', 50_000_000)");
+        var (reply, published) = _client.Run("""
+            var line = new string('x', 999);
+            for (var i = 0; i < 50_000; i++) Console.WriteLine(line);
+            Console.WriteLine("last");
+            new string('y', 50_000_000) + "z"
+            """);
 
         Assert.Equal("ok", reply.Text("status"));
         var text = string.Concat(published.Where(message => message.Type == "stream").Select(message => message.Text("text")));
-        Assert.InRange(text.Length, 10_000_000, 10_000_100);
-        Assert.EndsWith("Output truncated: a cell may write 10,000,000 characters.\n", text, StringComparison.Ordinal);
-        var value = published.Single(message => message.Type == "execute_result").Content["data"]!["text/plain"]!.GetValue<string>();
-        Assert.InRange(value.Length, 10_000_000, 10_000_100);
+        Assert.InRange(text.Length, 1_000_000, 1_010_000);
+        Assert.EndsWith("x\nlast\n", text, StringComparison.Ordinal);
+        Assert.Contains("48,996 lines", Shown("update_display_data"), StringComparison.Ordinal);
+        Assert.InRange(Shown("execute_result").Length, 500_000, 510_000);
+        Assert.EndsWith("yz", Shown("execute_result"), StringComparison.Ordinal);
+
+        string Shown(string type) =>
+            published.Last(message => message.Type == type).Content["data"]!["text/plain"]!.GetValue<string>();
     }
 
     [Fact]

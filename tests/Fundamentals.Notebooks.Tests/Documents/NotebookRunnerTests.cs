@@ -18,6 +18,24 @@ public sealed class NotebookRunnerTests
     }
 
     [Fact]
+    public async Task RunAsync_CellThatPrintsAMillionLines_KeepsTheStartANoteAndTheEnd()
+    {
+        var run = await RunAsync(TestNotebook.WithCode(
+            "for (var i = 0; i < 1_000_000; i++) Console.WriteLine(i.ToString());"));
+
+        var outputs = run.Document.Cells[0].Outputs;
+        Assert.Equal(3, outputs.Length);
+        Assert.Equal(Lines(0, 158_731), Assert.IsType<StreamOutput>(outputs[0]).Text);
+        Assert.Equal(
+            "… Output limit reached: 841,249 lines (5,888,743 characters) left out …",
+            Assert.IsType<DisplayOutput>(outputs[1]).Data.Text);
+        Assert.Equal(Lines(999_980, 20), Assert.IsType<StreamOutput>(outputs[2]).Text);
+
+        static string Lines(int first, int count) =>
+            string.Concat(Enumerable.Range(first, count).Select(i => $"{i}\n"));
+    }
+
+    [Fact]
     public async Task RunAsync_CellThatFails_EndsTheRunAndKeepsOutputsSoFar()
     {
         var stale = new StreamOutput(StreamName.Stdout, "of an earlier run");

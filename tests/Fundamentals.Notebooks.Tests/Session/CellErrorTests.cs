@@ -7,6 +7,23 @@ public sealed partial class CellErrorTests : IDisposable
 {
     private readonly SessionUnderTest _session = new();
 
+    [Theory]
+    [InlineData("""throw new Exception("first" + new string('x', 1_000_000) + "last");""")]
+    [InlineData("""
+        var causes = Enumerable.Repeat("again", 20_000).Append("last").Select(text => new Exception(text));
+        throw new AggregateException("first", causes);
+        """)]
+    public async Task Error_ThatIsHuge_KeepsItsStartAndEnd(string code)
+    {
+        var error = await _session.ErrorAsync(code);
+
+        Assert.All([error.Message, string.Join('\n', error.Traceback)], text =>
+        {
+            Assert.InRange(text.Length, 1, 50_000);
+            Assert.Matches("(?s)first.*characters left out.*last", text);
+        });
+    }
+
     [Fact]
     public async Task Run_CodeThatDoesNotCompile_PointsAtThePlace()
     {
