@@ -65,7 +65,8 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
     private string Question()
     {
         var id = Html.Escape($"guess-{Key}");
-        var buttons = string.Concat(Guesses.Select(guess => $"<button type=\"button\">{Html.Escape(guess)}</button>"));
+        var buttons = string.Concat(Guesses.Select(Html.Escape)
+            .Select(guess => $"<button type=\"button\" data-choice=\"{guess}\">{guess}</button>"));
         var (picks, placeholder) = Guesses.Count == 0
             ? (string.Empty, NumberPlaceholder())
             : ($"<div class=\"picks\" role=\"group\" aria-label=\"Pick a guess\">{buttons}</div>\n", " placeholder=\"or in your own words\"");

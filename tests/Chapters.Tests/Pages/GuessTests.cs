@@ -123,6 +123,22 @@ public sealed class GuessTests(WrittenBook book)
         await Assertions.Expect(open.Page.Locator("#cell-5 .outputs")).ToBeHiddenAsync();
     }
 
+    [Theory]
+    [InlineData("index.html", "cell-9")]
+    [InlineData("07-consensus.html", "cell-10")]
+    [InlineData("07-consensus.html", "cell-10.output")]
+    public async Task Link_ToBelowAFoldedChart_EndsWithItsTargetAtTheTop(string from, string target)
+    {
+        var open = await book.OpenAsync(from, new() { Predicts = true });
+        // Browsers differ in whether they make up for content that grows above the window.
+        await open.Page.AddStyleTagAsync(new() { Content = "html { overflow-anchor: none; }" });
+
+        await open.GoAsync($"{book.Address("07-consensus.html")}#{target}");
+        await open.Page.Locator("#cell-9 figure[data-drawn=true]").WaitForAsync();
+
+        Assert.InRange((await open.Page.Locator($"[id='{target}']").BoundingBoxAsync())!.Y, 0, 40);
+    }
+
     [Fact]
     public async Task Page_WithQuestions_SatisfiesAxe()
     {

@@ -17,15 +17,15 @@ function submit(prediction: Prediction, guess: string): void {
   const shown = prediction.reveal(saved);
   shown.tabIndex = -1;
   shown.focus({ preventScroll: true });
-  prediction.drawCharts();
+  void prediction.drawCharts();
 }
 
-function unfold(matches: (prediction: Prediction) => boolean): void {
+function unfold(matches: (prediction: Prediction) => boolean): Promise<unknown> {
   const open = predictions.filter((prediction) => prediction.isOpen && matches(prediction));
   for (const prediction of open) prediction.reveal();
   // Sections nest, so one prediction's charts may be inside another's section.
   const outermost = open.filter((inner) => !open.some((outer) => outer.folded[1].contains(inner.folded[0])));
-  for (const prediction of outermost) prediction.drawCharts();
+  return Promise.all(outermost.map((prediction) => prediction.drawCharts()));
 }
 
 function listen(prediction: Prediction): void {
@@ -35,29 +35,19 @@ function listen(prediction: Prediction): void {
     if (input.value.trim()) submit(prediction, input.value.trim());
     else input.focus();
   });
-  for (const choice of prediction.choices) choice.addEventListener("click", () => submit(prediction, choice.textContent));
+  for (const [button, choice] of prediction.choices) {
+    button.addEventListener("click", () => submit(prediction, choice));
+  }
   required(form, ".show").addEventListener("click", () => submit(prediction, ""));
   required(form, ".always").addEventListener("click", () => {
     setAsking(false);
-    unfold(() => true);
+    void unfold(() => true);
   });
 }
 
-/** The fragment can be anything, such as a share link or a damaged address. */
-function linkTarget(): HTMLElement | null {
-  const fragment = location.hash.slice(1);
-  try {
-    return document.getElementById(fragment) ?? document.getElementById(decodeURIComponent(fragment));
-  } catch {
-    return null;
-  }
-}
-
-function unfoldLinkTarget(): void {
-  const target = linkTarget();
-  if (!target?.closest(".folded")) return;
-  unfold((prediction) => prediction.folded.some((part) => part.contains(target)));
-  target.scrollIntoView();
+/** Unfolds the answers that hide an element, and resolves when their charts are drawn. */
+export function unfoldAround(target: Element): Promise<unknown> {
+  return unfold((prediction) => prediction.folded.some((part) => part.contains(target)));
 }
 
 // This runs before charts.js, so the page draws the charts that are unfolded here along with the rest.
@@ -66,8 +56,6 @@ for (const prediction of predictions) {
   const saved = root.dataset.predict === "on" ? window.book.work.guesses[prediction.key] : "";
   if (saved !== undefined) prediction.reveal(saved);
 }
-unfoldLinkTarget();
-addEventListener("hashchange", unfoldLinkTarget);
 
 window.book.setAsking = setAsking;
 window.book.askGuess = (cell) => {

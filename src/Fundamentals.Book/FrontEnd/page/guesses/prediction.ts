@@ -8,7 +8,8 @@ const verdictTexts: Record<Verdict, string> = { exact: "âœ” Correct.", close: "â
 export class Prediction {
   readonly key: string;
   readonly input: HTMLInputElement;
-  readonly choices: HTMLButtonElement[];
+  /** Each button with the choice that it stands for. Its label may be a translation. */
+  readonly choices: Map<HTMLButtonElement, string>;
   /** The cell's output and the rest of its section. */
   readonly folded: [HTMLElement, Element];
 
@@ -18,7 +19,8 @@ export class Prediction {
     const cell = form.parentElement!;
     this.key = cell.dataset.key!;
     this.input = required(form, "input");
-    this.choices = [...form.querySelectorAll<HTMLButtonElement>(".picks button")];
+    const buttons = [...form.querySelectorAll<HTMLButtonElement>(".picks button")];
+    this.choices = new Map(buttons.map((button) => [button, button.dataset.choice!]));
     this.folded = [required(cell, ".outputs"), cell.nextElementSibling!];
     this.#answer = form.dataset.answer ? JSON.parse(form.dataset.answer) as PredictionAnswer : undefined;
   }
@@ -50,12 +52,12 @@ export class Prediction {
     return result;
   }
 
-  drawCharts(): void {
-    for (const part of this.folded) void window.drawCharts?.(part);
+  drawCharts(): Promise<unknown> {
+    return Promise.all(this.folded.map(async (part) => window.drawCharts?.(part)));
   }
 
   #verdict(saved: string, answer: PredictionAnswer): HTMLElement {
-    const verdict = judge(saved, answer, this.choices.map((choice) => choice.textContent));
+    const verdict = judge(saved, answer, [...this.choices.values()]);
     const line = element("p", { className: "guess-verdict" });
     if (verdict) {
       line.dataset.verdict = verdict;

@@ -1,6 +1,5 @@
 import { button, element, required } from "../../dom";
 import { SearchDialog } from "./dialog";
-import { followSearchLinks } from "./targets";
 
 function isShortcut(event: KeyboardEvent): boolean {
   if (event.defaultPrevented || event.altKey) return false;
@@ -22,5 +21,4 @@ export function addSearch(): void {
     event.preventDefault();
     open();
   });
-  followSearchLinks();
 }
