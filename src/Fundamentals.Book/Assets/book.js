@@ -74,10 +74,10 @@
     element.dataset.more = [element.scrollLeft > 1 && "left", hidden > 1 && "right"].filter(Boolean).join(" ");
   };
 
-  // What scrolls sideways must be reachable with the keyboard, and what does not must not be in its way.
+  // What scrolls must be reachable with the keyboard, and what does not must not be in its way.
   const widths = new ResizeObserver((entries) => {
     for (const { target } of entries) {
-      if (target.scrollWidth > target.clientWidth) target.tabIndex = 0;
+      if (target.scrollWidth > target.clientWidth || "long" in target.dataset) target.tabIndex = 0;
       else target.removeAttribute("tabindex");
       markSides(target);
     }
@@ -87,11 +87,27 @@
     scrolling.addEventListener("scroll", () => markSides(scrolling), { passive: true });
   };
 
+  const within = (place, selector) =>
+    [place, ...place.querySelectorAll(selector)].filter((each) => each.matches(selector));
+
+  // Translated code is wrong, and a live page would also run, save and share it.
+  const keepCodeUntranslated = (place) => {
+    const apiNames = ".api :is(h2, .types), .layout:has(.api) > .contents ol, .api:has(.member) h1";
+    for (const code of within(place, `pre, code, kbd, samp, .source h1, ${apiNames}`)) code.translate = false;
+  };
+
+  // A long output scrolls in a box, so that what follows it stays within reach.
+  const markLongOutputs = (place) => {
+    for (const text of within(place, ".stream, .value, .error pre")) {
+      text.toggleAttribute("data-long", text.textContent.length > 10_000 || text.textContent.split("\n").length > 100);
+    }
+  };
+
   // Takes in what has come onto the page since it was opened.
   const adopt = async (place) => {
-    const scrolling = "pre, .scroll, .out-html, .frame";
-    if (place.matches(scrolling)) followWidth(place);
-    place.querySelectorAll(scrolling).forEach(followWidth);
+    keepCodeUntranslated(place);
+    markLongOutputs(place);
+    within(place, "pre, .scroll, .out-html, .frame").forEach(followWidth);
     if (document.querySelector("figure.chart:has(> script)") && !window.drawCharts) throw new Error("charts.js is missing beside this page.");
     await window.drawCharts?.(place);
   };
@@ -145,6 +161,8 @@
     root.dataset.ready = "true";
   };
 
+  // Now, because the browser may start translating before the other scripts have loaded.
+  keepCodeUntranslated(document.body);
   window.book = { adopt, element, isDark, plain, report };
 
   // Deferred scripts run in order, and all before this event: charts.js is there by then.

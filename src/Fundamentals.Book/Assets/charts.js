@@ -186,21 +186,38 @@
     narrow.addEventListener("change", paint);
   };
 
+  const tryDraw = async (chart) => {
+    try {
+      await draw(chart);
+      chart.dataset.drawn = "true";
+    } catch (error) {
+      const plot = chart.querySelector(".plot");
+      chart.dataset.failed = error.message;
+      plot.textContent = "This chart could not be drawn: " + error.message;
+      plot.classList.add("undrawn");
+      chart.querySelector("details")?.setAttribute("open", "");
+      window.book.report(error.message);
+    }
+  };
+
+  const undrawn = "figure.chart:has(> script):not([data-drawn], [data-failed])";
+  const maxBacklog = 5;
+  let queue = Promise.resolve();
+  let backlog = 0;
+
+  // A cell can display hundreds of charts at once. Pausing between them lets the page handle a click on Stop.
+  const drawInTurn = (chart) => {
+    backlog++;
+    queue = queue.then(async () => {
+      if (backlog-- > maxBacklog) await new Promise((resolve) => setTimeout(resolve));
+      if (chart.isConnected && chart.matches(undrawn)) await tryDraw(chart);
+    });
+    return queue;
+  };
+
   // Draws what is in a place and not drawn yet. What is folded has no width to be drawn in.
   window.drawCharts = async (place) => {
-    const charts = [place, ...place.querySelectorAll("figure.chart")].filter((chart) => chart.matches("figure.chart:has(> script):not([data-drawn], [data-failed])"));
-    for (const chart of charts.filter((each) => !each.closest(".folded"))) {
-      try {
-        await draw(chart);
-        chart.dataset.drawn = "true";
-      } catch (error) {
-        const plot = chart.querySelector(".plot");
-        chart.dataset.failed = error.message;
-        plot.textContent = "This chart could not be drawn: " + error.message;
-        plot.classList.add("undrawn");
-        chart.querySelector("details")?.setAttribute("open", "");
-        window.book.report(error.message);
-      }
-    }
+    const charts = [place, ...place.querySelectorAll("figure.chart")].filter((chart) => chart.matches(undrawn));
+    for (const chart of charts.filter((each) => !each.closest(".folded"))) await drawInTurn(chart);
   };
 })();

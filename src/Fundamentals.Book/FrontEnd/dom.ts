@@ -1,12 +1,13 @@
 export type Content = string | Node;
 
-/** Creates an element. Strings among the children stay text. */
+/** Creates an element. Strings among the children stay text, and the browser won't translate code. */
 export function element<Tag extends keyof HTMLElementTagNameMap>(
   tag: Tag,
   properties: Partial<HTMLElementTagNameMap[Tag]> = {},
   ...children: Content[]
 ): HTMLElementTagNameMap[Tag] {
   const created = Object.assign(document.createElement(tag), properties);
+  if (["pre", "code", "kbd"].includes(tag)) created.translate = false;
   created.append(...children);
   return created;
 }

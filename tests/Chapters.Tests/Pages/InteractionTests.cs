@@ -236,6 +236,26 @@ public sealed class InteractionTests(WrittenBook book)
     }
 
     [Fact]
+    public async Task Charts_ManyAtOnce_LetThePageRespondBeforeAllAreDrawn()
+    {
+        var open = await book.OpenAsync("00-start-here.html");
+
+        var drawnBeforeNextTask = await open.Page.EvaluateAsync<int>("""
+            () => new Promise(done => {
+              const place = document.createElement("div");
+              place.innerHTML = `<figure class="chart"><div class="frame"><div class="plot"></div></div>
+                <script type="application/json">{"data": [{"y": [1, 2]}], "layout": {}}</script></figure>`.repeat(12);
+              document.querySelector("main").append(place);
+              for (const chart of place.children) window.book.adopt(chart);
+              setTimeout(() => done(place.querySelectorAll("[data-drawn]").length));
+            })
+            """);
+
+        Assert.InRange(drawnBeforeNextTask, 0, 5);
+        await Assertions.Expect(open.Page.Locator("main > div:last-child > [data-drawn]")).ToHaveCountAsync(12);
+    }
+
+    [Fact]
     public async Task ArrowKeys_OnAPage_LeadToTheNextAndBack()
     {
         var open = await book.OpenAsync("02-cap.html");

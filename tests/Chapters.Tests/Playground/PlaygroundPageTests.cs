@@ -84,6 +84,19 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
 
     [Fact]
     [Trait("Runs", "InFull")]
+    public async Task Page_Translated_KeepsItsTranslationAndItsSettingsWork()
+    {
+        await OpenReadyAsync("#preset=plain-quorum", new() { ReducedMotion = ReducedMotion.Reduce });
+        await _page.TranslateAsync();
+
+        await _page.Locator("select[name=n]").SelectOptionAsync(new SelectOptionValue { Index = 4 });
+
+        await Expect(_page.Locator(".pg-node")).ToHaveCountAsync(5);
+        await Expect(_page.Locator(".pg-play")).ToContainTextAsync(Translator.Mark);
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Touch_OnAPhone_CrashesANodeAndChangesTheQuorum()
     {
         await OpenReadyAsync("#preset=plain-quorum", Phone());

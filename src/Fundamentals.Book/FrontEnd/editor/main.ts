@@ -2,6 +2,7 @@
 import { closeBrackets, closeBracketsKeymap, closeCompletion } from "@codemirror/autocomplete";
 import { defaultKeymap, history, historyKeymap, indentWithTab } from "@codemirror/commands";
 import { bracketMatching, indentOnInput, indentUnit } from "@codemirror/language";
+import { search, searchKeymap } from "@codemirror/search";
 import { EditorState, type Extension, Prec } from "@codemirror/state";
 import { closeHoverTooltips, EditorView, keymap, lineNumbers, tooltips } from "@codemirror/view";
 import { completion } from "./completion";
@@ -12,7 +13,8 @@ import type { Language } from "./language";
 import { closeSignatureHelp, signatureHelp } from "./signatures";
 
 const KEYBOARD_HELP = "Control+Enter runs the cell. Control+Space suggests names, Control+I describes the name at the "
-  + "cursor, and F8 goes to the next error. Tab indents. To leave the editor, press Escape, then Tab.";
+  + "cursor, Control+F finds text, and F8 goes to the next error. Tab indents. "
+  + "To leave the editor, press Escape, then Tab.";
 /** How long after Escape a Tab leaves the editor. The same as CodeMirror's default. */
 const LEAVE_MS = 2000;
 const POPUP_MARGIN_PX = 6;
@@ -22,8 +24,6 @@ const CURSOR_MARGIN_PX = { x: 5, y: 90 };
 export interface EditorOptions {
   parent: Element;
   text: string;
-  /** The cursor's initial position, in characters from the start. */
-  at: number;
   /** What a screen reader calls the editor. */
   label: string;
   /** Names that the page has highlighted, each as "typeName" or "method". */
@@ -35,15 +35,15 @@ export interface EditorOptions {
 export class CellEditor {
   readonly #view: EditorView;
 
-  constructor({ parent, text, at, label, kinds, language, changed }: EditorOptions) {
+  constructor({ parent, text, label, kinds, language, changed }: EditorOptions) {
     this.#view = new EditorView({
       parent,
       doc: text,
-      selection: { anchor: Math.min(at, text.length) },
       extensions: [
         Prec.highest(keymap.of([{ key: "Escape", run: () => this.#escape() }])),
         completion(language), signatureHelp(language), hoverDocs(language), diagnostics(language),
-        highlighting(kinds), textEditing(), tooltips({ tooltipSpace }),
+        highlighting(kinds), textEditing(), finding(), tooltips({ tooltipSpace }),
+        EditorView.editorAttributes.of({ translate: "no" }),
         EditorView.contentAttributes.of({
           "aria-label": label, "aria-description": KEYBOARD_HELP, spellcheck: "false", tabindex: "0",
         }),
@@ -60,6 +60,10 @@ export class CellEditor {
 
   focus(): void {
     this.#view.focus();
+  }
+
+  moveCursor(at: number): void {
+    this.#view.dispatch({ selection: { anchor: Math.min(at, this.#view.state.doc.length) } });
   }
 
   scrollToCursor(): void {
@@ -93,6 +97,15 @@ function textEditing(): Extension {
     lineNumbers(), history(), closeBrackets(), bracketMatching(), indentOnInput(),
     indentUnit.of("    "), EditorState.tabSize.of(4), EditorView.cursorScrollMargin.of(CURSOR_MARGIN_PX),
     keymap.of([...closeBracketsKeymap, ...defaultKeymap, ...historyKeymap, indentWithTab]),
+  ];
+}
+
+// The editor renders only the lines near the screen, so the browser's own search would miss the others.
+function finding(): Extension {
+  const keys = searchKeymap.filter(({ key }) => ["Mod-f", "Mod-g", "F3", "Escape"].includes(key ?? ""));
+  return [
+    search({ top: true, scrollToMatch: (range) => EditorView.scrollIntoView(range, { y: "center" }) }),
+    keymap.of(keys),
   ];
 }
 

@@ -6,10 +6,11 @@ export function renderSymbol({ signature, summary, parameter }: SymbolHelp): HTM
   const declaration = parameter
     ? [signature.slice(0, parameter.from), element("strong", {}, parameter.name), signature.slice(parameter.to)]
     : [signature];
-  const help = element("div", { className: "symbol-help" }, element("div", { className: "signature" }, ...declaration));
+  const help = element("div", { className: "symbol-help", translate: true },
+    element("div", { className: "signature", translate: false }, ...declaration));
   if (summary) help.append(element("p", {}, summary));
   if (parameter?.summary) {
-    help.append(element("p", {}, element("strong", {}, parameter.name), `: ${parameter.summary}`));
+    help.append(element("p", {}, element("strong", { translate: false }, parameter.name), `: ${parameter.summary}`));
   }
   return help;
 }

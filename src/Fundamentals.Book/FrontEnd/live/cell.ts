@@ -30,7 +30,8 @@ export class LiveCell {
    */
   constructor(readonly root: HTMLElement, readonly data: CellData | undefined) {
     this.key = root.dataset.key!;
-    this.name = root.ariaLabel!;
+    // The browser may have translated the label by now.
+    this.name = root.id.startsWith("cell-") ? root.id.replace("cell-", "Cell ") : root.ariaLabel!;
     this.tools = required(root, ".tools");
     this.codeBlock = required(root, ".code");
     this.#text = required(this.codeBlock, "code");

@@ -32,7 +32,7 @@ function checkButton({ id }: ExerciseSummary, check: LiveCell, runner: Runner): 
   const number = id.replace(/^C/, "");
   const created = button(number, () => {
     runner.run(check);
-    check.root.scrollIntoView({ behavior: "instant" });
+    check.root.scrollIntoView();
     check.tools.querySelector<HTMLElement>(".to-node")?.focus({ preventScroll: true });
   });
   const render = (): void => {

@@ -19,7 +19,7 @@ export function addRunControls(notebook: Notebook, runner: Runner): void {
 
   function runOnShortcut(cell: LiveCell, event: KeyboardEvent): void {
     if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey || event.shiftKey)) return;
-    if ((event.target as Element).closest(".guess")) return;
+    if ((event.target as Element).closest(".guess, .cm-search")) return;
     event.preventDefault();
     event.stopPropagation();
     runner.run(cell);

@@ -19,17 +19,18 @@ export class Editors {
     notebook.on("remove", (cell) => this.#close(cell));
   }
 
-  /** Opens the cell's editor, with the cursor `at` characters from the start, and optionally focuses it. */
-  async open(cell: LiveCell, { at = 0, focus = false } = {}): Promise<void> {
+  /** Opens the cell's editor, and optionally focuses it or puts the cursor `at` characters from the start. */
+  async open(cell: LiveCell, { at, focus }: { at?: number; focus?: boolean } = {}): Promise<void> {
     cell.codeBlock.closest("details")?.setAttribute("open", "");
     const { CellEditor } = await import("../editor/main");
     const editor = this.#editors.get(cell) ?? new CellEditor({
-      parent: cell.codeBlock, text: cell.code, at, label: `Code of ${cell.name}`, kinds: highlightedNames(),
+      parent: cell.codeBlock, text: cell.code, label: `Code of ${cell.name}`, kinds: highlightedNames(),
       language: languageOf(cell, this.#notebook, this.#scheduler),
       changed: (code) => this.#notebook.setCode(cell, code),
     });
     this.#editors.set(cell, editor);
-    cell.codeBlock.classList.add("open");
+    showEditor(cell, true);
+    if (at !== undefined) editor.moveCursor(at);
     if (focus) editor.focus();
   }
 
@@ -42,7 +43,7 @@ export class Editors {
   #close(cell: LiveCell): void {
     this.#editors.get(cell)?.destroy();
     this.#editors.delete(cell);
-    cell.codeBlock.classList.remove("open");
+    showEditor(cell, false);
   }
 
   #follow(cell: LiveCell): void {
@@ -63,12 +64,24 @@ export class Editors {
     cell.root.addEventListener("keydown", ({ key, ctrlKey, metaKey, shiftKey }) => {
       if (key === "Enter" && (ctrlKey || metaKey || shiftKey)) this.#editors.get(cell)?.closePopups();
     }, { capture: true });
+    required(cell.codeBlock, "pre").addEventListener("beforematch", () => showEditor(cell, false));
     required(cell.codeBlock, "pre").addEventListener("click", (event) => {
       // Selecting text isn't a click, and scrolling with a finger shouldn't bring up a keyboard.
       if (getSelection()?.toString() || matchMedia("(pointer: coarse)").matches) return;
       void this.open(cell, { at: offsetOf(required(cell.codeBlock, "code"), event), focus: true });
     });
   }
+}
+
+/**
+ * Switches between the editor and the plain code. The browser's search can't see the lines that an editor hasn't
+ * rendered, so the plain code stays searchable while it is hidden, and takes the editor's place to show a match.
+ */
+function showEditor(cell: LiveCell, isShown: boolean): void {
+  const plain = required(cell.codeBlock, "pre");
+  cell.codeBlock.classList.toggle("open", isShown);
+  if (isShown) plain.setAttribute("hidden", "until-found");
+  else plain.removeAttribute("hidden");
 }
 
 /** The types and methods that the page has highlighted, so that the editor can use the same colors. */

@@ -12,7 +12,8 @@ const isEqual = (a, b) => a === b
 // The page adds to charts, and to what scrolls, and writes styles in its own way: what counts is the data of a chart, and
 // the text and the tags of all else.
 const figureOf = (element) => element.querySelector(':scope > script[type="application/json"]')?.textContent;
-const contentOf = (element) => element.className + element.innerHTML.replace(/ (style|tabindex|data-more)="[^"]*"/g, "");
+const contentOf = (element) =>
+  element.className + element.innerHTML.replace(/ (style|tabindex|translate|data-more|data-long)="[^"]*"/g, "");
 const isSame = (a, b) => {
   const [one, other] = [figureOf(a), figureOf(b)];
   return one && other ? isEqual(JSON.parse(one), JSON.parse(other)) : !one && !other && contentOf(a) === contentOf(b);

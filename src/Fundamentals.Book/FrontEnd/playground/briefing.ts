@@ -122,7 +122,7 @@ export class Briefing implements View {
 
   #size(name: "n" | "r" | "w", value: number, max: number): HTMLElement {
     const select = element("select", { name },
-      ...Array.from({ length: max }, (_, index) => new Option(String(index + 1))));
+      ...Array.from({ length: max }, (_, index) => new Option(String(index + 1), String(index + 1))));
     select.value = String(value);
     select.addEventListener("change", () => {
       const { preset, seed, quorum } = this.#setup!;

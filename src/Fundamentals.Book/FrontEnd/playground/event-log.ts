@@ -10,6 +10,8 @@ export class EventLog {
   readonly #scroller = element("div", { role: "log", ariaLabel: "Event log" }, this.#list);
   readonly root = element("section", { className: "pg-log" });
 
+  /** Each line's text before the browser could translate it. */
+  readonly #texts = new WeakMap<Element, string>();
   /** The position in the whole log of the first line that is shown. */
   #first = 0;
 
@@ -29,10 +31,11 @@ export class EventLog {
     const shown = [...this.#list.children];
     const lines = log.map(({ atMs, kind, text }) =>
       element("li", { className: kind }, element("span", { className: "pg-quiet" }, formatMs(atMs)), " ", text));
+    for (const line of lines) this.#texts.set(line, line.textContent);
 
     // A replay sends the whole log again. Lines that are already there stay, so that they aren't announced twice.
     let kept = logStart - this.#first;
-    while (lines[0] && shown[kept]?.textContent === lines[0].textContent) {
+    while (lines[0] && shown[kept] && this.#texts.get(shown[kept]!) === lines[0].textContent) {
       lines.shift();
       kept++;
     }

@@ -21,8 +21,12 @@ export function svg<Tag extends keyof SVGElementTagNameMap>(
   return created;
 }
 
+/** What each element was given, because the browser may have translated what it shows. */
+const texts = new WeakMap<Element, string>();
+
 export function setText(node: Element, text: string): void {
-  if (node.textContent !== text) node.textContent = text;
+  if (texts.get(node) !== text) node.textContent = text;
+  texts.set(node, text);
 }
 
 /** Returns a function that renders only when its data has changed, which keeps the focus and text selection. */

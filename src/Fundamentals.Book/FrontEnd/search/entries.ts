@@ -27,6 +27,8 @@ export interface Result {
   pageTitle: string;
   title: Highlighted;
   snippet: Highlighted;
+  isTitleCode: boolean;
+  isSnippetCode: boolean;
 }
 
 export type Search = (query: string) => { results: Result[]; total: number };

@@ -37,6 +37,8 @@ function toResult(entry: Entry, hit: SearchResult, phrase: string): Result {
     pageTitle: entry.pageTitle,
     title: highlight(entry.title, terms),
     snippet: highlight(excerpt(passage?.text ?? "", terms, phrase), terms),
+    isTitleCode: entry.kind === "api",
+    isSnippetCode: passage?.isCode ?? false,
   };
 }
 

@@ -3,18 +3,18 @@ import type { Highlighted, Result, Search } from "../../search/entries";
 import { bookUrl } from "../scripts";
 import { loadSearch } from "./loader";
 
-function render(text: Highlighted, className: string): HTMLElement {
+function render(text: Highlighted, className: string, isCode: boolean): HTMLElement {
   const pieces = text.map((piece) => (piece.isMatch ? element("mark", {}, piece.text) : piece.text));
-  return element("span", { className }, ...pieces);
+  return element("span", { className, translate: !isCode }, ...pieces);
 }
 
 function renderResult(result: Result, index: number): HTMLAnchorElement {
   return element(
     "a",
     { id: `search-result-${index}`, href: bookUrl(result.url), role: "option", tabIndex: -1 },
-    render(result.title, "result-title"),
+    render(result.title, "result-title", result.isTitleCode),
     element("span", { className: "result-page" }, result.pageTitle),
-    render(result.snippet, "result-snippet"),
+    render(result.snippet, "result-snippet", result.isSnippetCode),
   );
 }
 
