@@ -124,14 +124,17 @@ public sealed class GuessTests(WrittenBook book)
     }
 
     [Theory]
-    [InlineData("index.html", "cell-9")]
+    [InlineData("api/index.html", "cell-10")]
     [InlineData("07-consensus.html", "cell-10")]
     [InlineData("07-consensus.html", "cell-10.output")]
     public async Task Link_ToBelowAFoldedChart_EndsWithItsTargetAtTheTop(string from, string target)
     {
-        var open = await book.OpenAsync(from, new() { Predicts = true });
+        var open = await book.OpenAsync("index.html", new() { Predicts = true });
         // Browsers differ in whether they make up for content that grows above the window.
-        await open.Page.AddStyleTagAsync(new() { Content = "html { overflow-anchor: none; }" });
+        await using var withoutAnchoring = await open.Page.AddInitScriptAsync("""
+            addEventListener("DOMContentLoaded", () => { document.body.style.overflowAnchor = "none"; });
+            """);
+        await open.GoAsync(book.Address(from));
 
         await open.GoAsync($"{book.Address("07-consensus.html")}#{target}");
         await open.Page.Locator("#cell-9 figure[data-drawn=true]").WaitForAsync();
