@@ -124,7 +124,7 @@ public sealed class GuessTests(WrittenBook book)
     }
 
     [Theory]
-    [InlineData("api/index.html", "cell-10")]
+    [InlineData("api/index.html", "cell-10.output")]
     [InlineData("07-consensus.html", "cell-10")]
     [InlineData("07-consensus.html", "cell-10.output")]
     public async Task Link_ToBelowAFoldedChart_EndsWithItsTargetAtTheTop(string from, string target)
