@@ -7,7 +7,8 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>A position in pixels, from the top left.</summary>
 internal readonly record struct Spot(double X, double Y)
 {
-    public Spot Toward(Spot other, double fraction) => new(X + ((other.X - X) * fraction), Y + ((other.Y - Y) * fraction));
+    public Spot Toward(Spot other, double fraction) =>
+        new(X + ((other.X - X) * fraction), Y + ((other.Y - Y) * fraction));
 }
 
 /// <summary>Writes the shapes that all diagrams share as SVG. Later shapes cover earlier ones.</summary>
@@ -48,22 +49,26 @@ internal sealed class Canvas(double width)
     }
 
     /// <summary>Draws one line of text from the middle of its left edge.</summary>
-    // textLength holds the text to its measured width, also on a machine that substitutes a wider font.
-    public void Text(Spot left, string text, Font font, Ink? ink = null) => Add(
-        $"""
-        <text x="{left.X:0.#}" y="{left.Y + (font.Size * 0.35):0.#}" font-size="{font.Size}"{(font.IsBold ? " font-weight=\"700\"" : "")} {Fill(ink ?? Ink.Text)} textLength="{font.WidthOf(text)}" lengthAdjust="spacingAndGlyphs">{SecurityElement.Escape(text)}</text>
-        """);
+    public void Text(Spot left, string text, Font font, Ink? ink = null)
+    {
+        Add($"<text x=\"{left.X:0.#}\" y=\"{left.Y + (font.Size * 0.35):0.#}\" font-size=\"{font.Size}\"");
+        Add($"{(font.IsBold ? " font-weight=\"700\"" : "")} {Fill(ink ?? Ink.Text)}");
+        // textLength holds the text to its measured width, also on a machine that substitutes a wider font.
+        Add($" textLength=\"{font.WidthOf(text)}\" lengthAdjust=\"spacingAndGlyphs\">");
+        Add($"{SecurityElement.Escape(text)}</text>\n");
+    }
 
     public void CenteredText(Spot center, string text, Font font, Ink? ink = null) =>
         Text(center with { X = center.X - (font.WidthOf(text) / 2) }, text, font, ink);
 
-    public void Rectangle(Box box, Ink fill, Ink? line = null, double radius = 4, bool isDashed = false) => Add(
-        $"""
-        <rect x="{box.Left:0.#}" y="{box.Top:0.#}" width="{box.Width:0.#}" height="{box.Height:0.#}" rx="{radius}" {Fill(fill)}{(line is null ? "" : Stroke(line, 1.2, isDashed))}/>
-        """);
+    public void Rectangle(Box box, Ink fill, Ink? line = null, double radius = 4, bool isDashed = false)
+    {
+        Add($"<rect x=\"{box.Left:0.#}\" y=\"{box.Top:0.#}\" width=\"{box.Width:0.#}\" height=\"{box.Height:0.#}\"");
+        Add($" rx=\"{radius}\" {Fill(fill)}{(line is null ? "" : Stroke(line, 1.2, isDashed))}/>\n");
+    }
 
     public void Line(Spot from, Spot to, Ink ink, double thickness = 1, bool isDashed = false) =>
-        Add($"""<path d="M{from.X:0.#} {from.Y:0.#}L{to.X:0.#} {to.Y:0.#}"{Stroke(ink, thickness, isDashed)}/>""");
+        Add($"<path d=\"M{from.X:0.#} {from.Y:0.#}L{to.X:0.#} {to.Y:0.#}\"{Stroke(ink, thickness, isDashed)}/>\n");
 
     public void Arrow(Spot from, Spot to, Ink ink, double thickness)
     {
@@ -71,7 +76,8 @@ internal sealed class Canvas(double width)
         var back = to.Toward(from, (6 + (2 * thickness)) / length);
         var (dx, dy) = ((back.Y - to.Y) * 0.42, (to.X - back.X) * 0.42);
         Line(from, back, ink, thickness);
-        Add($"""<path d="M{to.X:0.#} {to.Y:0.#}l{back.X + dx - to.X:0.#} {back.Y + dy - to.Y:0.#}l{-2 * dx:0.#} {-2 * dy:0.#}z" {Fill(ink)}/>""");
+        Add($"<path d=\"M{to.X:0.#} {to.Y:0.#}L{back.X + dx:0.#} {back.Y + dy:0.#}");
+        Add($"L{back.X - dx:0.#} {back.Y - dy:0.#}z\" {Fill(ink)}/>\n");
     }
 
     public void Cross(Spot at, double radius, Ink ink, double thickness)
@@ -80,7 +86,7 @@ internal sealed class Canvas(double width)
         Line(new(at.X - radius, at.Y + radius), new(at.X + radius, at.Y - radius), ink, thickness);
     }
 
-    /// <summary>Stripes a box. A pattern would need an ID, which could clash with another diagram's on the page.</summary>
+    /// <summary>Stripes a box. A pattern would need an ID, which could clash with another diagram's.</summary>
     public void Stripes(Box box, Ink ink)
     {
         var path = new StringBuilder();
@@ -92,7 +98,7 @@ internal sealed class Canvas(double width)
                 $"M{box.Left + start:0} {box.Top + box.Height - start + x:0}l{end - start:0} {start - end:0}");
         }
 
-        Add($"""<path d="{path}"{Stroke(ink, 3.5, isDashed: false)}/>""");
+        Add($"<path d=\"{path}\"{Stroke(ink, 3.5, isDashed: false)}/>\n");
     }
 
     /// <summary>Draws the number that ties a place in the picture to a sentence.</summary>
@@ -118,7 +124,9 @@ internal sealed class Canvas(double width)
     {
         var (height, paper) = (Math.Ceiling(bottom + Margin), Fill(Ink.Paper));
         var svg = string.Create(CultureInfo.InvariantCulture, $$"""
-            <svg xmlns="http://www.w3.org/2000/svg" class="fundamentals-diagram" width="{{width}}" height="{{height}}" viewBox="0 0 {{width}} {{height}}" role="img" aria-label="{{SecurityElement.Escape(altText)}}" font-family="Arial, Helvetica, 'Liberation Sans', sans-serif">
+            <svg xmlns="http://www.w3.org/2000/svg" class="fundamentals-diagram" width="{{width}}" height="{{height}}"
+             viewBox="0 0 {{width}} {{height}}" font-family="Arial, Helvetica, 'Liberation Sans', sans-serif"
+             role="img" aria-label="{{SecurityElement.Escape(altText)}}">
             <style>@media (prefers-color-scheme: dark) { {{string.Join(' ', _darkRules)}} }</style>
             <rect width="{{width}}" height="{{height}}" {{paper}}/>
             {{_shapes}}</svg>
@@ -126,7 +134,7 @@ internal sealed class Canvas(double width)
         return new Diagram(svg.ReplaceLineEndings("\n"), altText);
     }
 
-    private void Add(FormattableString shape) => _shapes.Append(FormattableString.Invariant(shape)).Append('\n');
+    private void Add(FormattableString markup) => _shapes.Append(FormattableString.Invariant(markup));
 
     private string Fill(Ink ink) => Paint("fill", ink);
 

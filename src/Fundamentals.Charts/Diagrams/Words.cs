@@ -4,7 +4,7 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Charts.Diagrams;
 
-/// <summary>How diagrams put names, states, times and faults into words. Every result has a bounded length.</summary>
+/// <summary>How diagrams put names, states, times and faults into words.</summary>
 internal static class Words
 {
     private const int MaxName = 24;
@@ -23,14 +23,17 @@ internal static class Words
         time.TotalMilliseconds.ToString(time.TotalMilliseconds < 100 ? "0.#" : "#,0", CultureInfo.InvariantCulture);
 
     /// <summary>Gives a node's role, term and value in a few words, or null if it has none of them.</summary>
-    public static string? State(NodeState state)
+    public static string? State(NodeState state) => WholeState(state) is { } text ? Text(text) : null;
+
+    /// <summary>The same at full length, for comparing states that differ only beyond what a diagram shows.</summary>
+    public static string? WholeState(NodeState state)
     {
         string?[] parts = [state.Role, state.Term is { } term ? $"term {term}" : null, state.Value];
-        return parts.Any(part => part is not null) ? Text(string.Join(", ", parts.OfType<string>())) : null;
+        return parts.Any(part => part is not null) ? string.Join(", ", parts.OfType<string>()) : null;
     }
 
-    public static string List(IReadOnlyList<string> items) =>
-        Numbers.List(items.Count <= MaxListed ? items : [.. items.Take(MaxListed - 1), $"{items.Count - MaxListed + 1} more"]);
+    public static string List(IReadOnlyList<string> items) => Numbers.List(
+        items.Count <= MaxListed ? items : [.. items.Take(MaxListed - 1), $"{items.Count - MaxListed + 1} more"]);
 
     public static string Label(Fault fault) => fault.Kind switch
     {

@@ -51,5 +51,5 @@ public sealed record LogSlot(long Index, long Term, string Command, bool IsCommi
 /// <param name="At">When, since the simulation's start.</param>
 /// <param name="Node">The node's name.</param>
 /// <param name="State">What the node holds from then on.</param>
-/// <param name="Cause">The <see cref="TraceEvent.Id"/> of the delivery or timer that changed it, or 0 for a start.</param>
+/// <param name="Cause">The ID of the trace event, a delivery or timer, that changed it, or 0 for a start.</param>
 public sealed record StateChange(TimeSpan At, string Node, NodeState State, long Cause);

@@ -69,6 +69,18 @@ public sealed class LifelinesTests
     }
 
     [Fact]
+    public void Of_LongValuesThatDifferOnlyAtTheEnd_StillCountAsDifferent()
+    {
+        var sim = TwoReplicas();
+        sim.Faults.Partition("left", "right");
+        sim.AddClient("ann", ann => ann.Call("left", new Write(new string('x', 100) + "a")));
+        sim.AddClient("bob", bob => bob.Call("right", new Write(new string('x', 100) + "b")));
+        sim.Run();
+
+        Assert.Contains("but right holds", Lifelines.Of(sim.Trace, "Long values").AltText);
+    }
+
+    [Fact]
     public void Of_ToScale_MakesDistanceProportionalToTime()
     {
         var sim = TwoReplicas();

@@ -62,7 +62,8 @@ internal sealed class Drawing
 
     private double HalfHeight(string line) => _scene.Holdings.Has(line) ? HalfBar : 0;
 
-    private int NumberOf(object subject) => _callouts.FindIndex(callout => ReferenceEquals(callout.Subject, subject)) + 1;
+    private int NumberOf(object subject) =>
+        _callouts.FindIndex(callout => ReferenceEquals(callout.Subject, subject)) + 1;
 
     private void DrawLine(string line)
     {

@@ -14,7 +14,7 @@ internal sealed record Holding(string Node, string? Text, Hue Hue, TimeSpan From
     /// <summary>Gets or sets the time from which another replica had replaced this value, if one has.</summary>
     public TimeSpan? StaleFrom { get; set; }
 
-    public string Label => Text ?? "empty";
+    public string Label => Text is null ? "empty" : Words.Text(Text);
 
     public bool IsStaleAt(TimeSpan time) => StaleFrom <= time;
 }
@@ -33,7 +33,7 @@ internal sealed class Holdings
         {
             if (!_byNode.TryGetValue(node, out var held))
                 _byNode[node] = held = [];
-            var text = Words.State(state);
+            var text = Words.WholeState(state);
             if (held is [.., var last] && last.Text == text)
                 continue;
             held.Add(new Holding(node, text, HueOf(state, text), at));
@@ -91,7 +91,8 @@ internal sealed class Holdings
         var values = _replicas.Select(node => _byNode[node].FindAll(held => held.Text is not null)).ToList();
         var repeated = values.SelectMany(held => held.CountBy(one => one.Text!))
             .Where(count => count.Value > 1).Select(count => count.Key).ToHashSet(StringComparer.Ordinal);
-        var steps = values.SelectMany(held => held.Zip(held.Skip(1), (old, next) => (Old: old.Text!, New: next.Text!, next.From)))
+        var steps = values
+            .SelectMany(held => held.Zip(held.Skip(1), (old, next) => (Old: old.Text!, New: next.Text!, next.From)))
             .ToList();
         var pairs = steps.Select(step => (step.Old, step.New)).ToHashSet();
         var replacedAt = steps

@@ -35,9 +35,11 @@ internal sealed class HopClassifier(List<Flight> flights, Trace trace, Holdings 
 
     // A store describes itself as "key = value", and responds with the value alone.
     private static bool Returns(Message response, string held) =>
-        Message.LabelOf(response.Body) is var label && (held == label || held.Split(" = ") is [_, var value] && value == label);
+        Message.LabelOf(response.Body) is var label
+        && (held == label || held.Split(" = ") is [_, var value] && value == label);
 
-    private bool IsBetweenNodes(Flight flight) => _nodes.Contains(flight.Message.From) && _nodes.Contains(flight.Message.To);
+    private bool IsBetweenNodes(Flight flight) =>
+        _nodes.Contains(flight.Message.From) && _nodes.Contains(flight.Message.To);
 
     // A client's one-way message that the node doesn't pass on can only be meant to change the node.
     private bool IsCommand(Flight flight) => flight is { Arrived: true, End: { } end, Message.Request: 0 }
@@ -47,5 +49,5 @@ internal sealed class HopClassifier(List<Flight> flights, Trace trace, Holdings 
     private bool IsFirstLostNews(Flight flight, Holding held) => flight.Dropped is not null
         && holdings.At(flight.Message.To, flight.Sent.At) is { } theirs
         && theirs.From < held.From && theirs.Text != held.Text
-        && _lostNews.Add((held.Label, flight.Message.To));
+        && _lostNews.Add((held.Text!, flight.Message.To));
 }

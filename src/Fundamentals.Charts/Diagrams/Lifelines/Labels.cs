@@ -8,7 +8,7 @@ internal sealed record Chip(string Text, Hue? Hue, int Number = 0)
     /// <summary>Gets what identifies the text in a list, if there's no room for it in the picture.</summary>
     public string Owner { get; init; } = "";
 
-    /// <summary>Gets a value indicating whether it takes the first free place, even if that covers more arrows.</summary>
+    /// <summary>Gets a value indicating whether it takes the first free place, even one that covers arrows.</summary>
     public bool StaysClose { get; init; }
 
     public Font Font => Hue is null ? Font.Small : Font.Value;

@@ -59,7 +59,7 @@ internal sealed record Scene(
         };
     }
 
-    /// <summary>Ends the scene early if it has more than so many messages, notes, faults or changes of one node.</summary>
+    /// <summary>Ends the scene early if it has too many messages, notes, faults or changes of one node.</summary>
     public Scene Shortened(int limit)
     {
         IEnumerable<TimeSpan>[] series =
@@ -92,13 +92,15 @@ internal sealed record Scene(
     /// <summary>Says whether a message reaches its end, by arriving or by being lost, during the scene.</summary>
     public bool Ends(Hop hop) => hop.Flight.End is not null && hop.Ended <= To;
 
-    /// <summary>Says whether a message between nodes is one of several alike that are sent at once, and not the first.</summary>
+    /// <summary>Says whether a node's message has the same label as an earlier one sent at the same time.</summary>
     public bool IsRepeat(Hop hop) => !hop.IsRoutine && hop.IsBetweenNodes && Hops.Exists(other =>
-        !other.IsRoutine && other.Flight.Sent.Id < hop.Flight.Sent.Id && other.Sent == hop.Sent && other.Label == hop.Label);
+        !other.IsRoutine && other.Flight.Sent.Id < hop.Flight.Sent.Id
+        && other.Sent == hop.Sent && other.Label == hop.Label);
 
     private static Remark? RemarkOf(TraceEvent happened) => happened switch
     {
-        { Kind: TraceKind.Note, Detail: not Client.Done } => new(happened.Node, happened.At, Words.Text($"{happened.Detail}")),
+        { Kind: TraceKind.Note, Detail: not Client.Done } =>
+            new(happened.Node, happened.At, Words.Text($"{happened.Detail}")),
         { Kind: TraceKind.Timeout } => new(happened.Node, happened.At, "times out"),
         _ => null,
     };

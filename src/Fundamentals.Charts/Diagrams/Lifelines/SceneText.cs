@@ -37,7 +37,8 @@ internal static class SceneText
         var hops = scene.Hops.Where(hop => !hop.IsRoutine).Select(hop =>
             $"{Words.Time(hop.Sent)} {Words.Name(hop.Message.From)} → {Words.Name(hop.Message.To)}: {hop.Label}"
             + (hop.IsLost ? " (lost)" : ""));
-        var remarks = scene.Remarks.Select(remark => $"{Words.Name(remark.Line)} at {Words.Time(remark.At)}: {remark.Text}");
+        var remarks = scene.Remarks.Select(remark =>
+            $"{Words.Name(remark.Line)} at {Words.Time(remark.At)}: {remark.Text}");
         string?[] sentences =
         [
             $"{Font.Clean(title, 200).TrimEnd('.')}.",
