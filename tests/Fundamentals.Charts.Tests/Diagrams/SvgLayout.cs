@@ -26,6 +26,9 @@ internal sealed class SvgLayout(Diagram diagram)
     /// <summary>Gets all the text that is drawn, with wrapped lines joined again.</summary>
     public string Prose => string.Join(' ', Texts.Select(text => text.Value));
 
+    /// <summary>Gets how many shapes are striped as out of date.</summary>
+    public int StripedCount => _svg.Elements().Count(shape => (string?)shape.Attribute("stroke-width") == "3.5");
+
     public PlacedText this[string text] => Texts.First(placed => placed.Value == text);
 
     public void AssertLegible(string context)
