@@ -28,7 +28,7 @@ internal sealed class EndLabels
         double[] ends = [.. _labels.Select(label => (1 - scale.FractionOf(label.Value)) * panelHeight)];
         var centers = Spread(ends, panelHeight);
         return _labels.Select((label, i) => Attributes.Of(
-            ("text", label.Text),
+            ("text", string.Join("<br>", [.. label.Name, $"{styles.SwatchOf(label.Line)}<b>{label.Number}</b>"])),
             ("font", Attributes.Of(("color", styles.TextColorOf(label.Line)))),
             ("align", "left"),
             ("xref", "paper"),
@@ -73,11 +73,12 @@ internal sealed class EndLabels
         var number = PlotlyText.Literal(metric.Unit?.Length > MaxUnitLength
             ? (metric with { Unit = null }).Format(value)
             : metric.Format(value));
-        string[] lines = [.. Caption.Of(line.Name, TextWidth).Lines, $"<b>{number}</b>"];
+        var name = Caption.Of(line.Name, TextWidth).Lines;
+        string[] lines = [.. name, $"■ {number}"];
         var phoneLines = lines.Sum(text => PlotlyText.Lines(text, PhoneLineLength).Count);
         var height = Math.Max(lines.Length * Caption.LineHeight, phoneLines * PhoneLineHeight);
-        return new Label(line, value, string.Join("<br>", lines), height + Spacing);
+        return new Label(line, value, name, number, height + Spacing);
     }
 
-    private sealed record Label(Series Line, double Value, string Text, int Height);
+    private sealed record Label(Series Line, double Value, IReadOnlyList<string> Name, string Number, int Height);
 }

@@ -20,6 +20,10 @@ internal sealed class LineStyles(DashboardRun run)
     public string TextColorOf(Series line) =>
         Palette.ContrastOf(ColorOf(line), Palette.Paper) >= MinTextContrast ? ColorOf(line) : Palette.Ink;
 
+    /// <summary>Gives a colored square if the label's text can't have the line's color.</summary>
+    public string SwatchOf(Series line) =>
+        TextColorOf(line) == ColorOf(line) ? "" : $"<span style=\"color:{ColorOf(line)}\">■</span> ";
+
     // Widths alternate, so that neighbors differ in more than color.
     public DynamicObj.DynamicObj Of(Series line) => Attributes.Of(
         ("color", ColorOf(line)),

@@ -38,7 +38,11 @@ public sealed class DashboardRunTests
 
         Assert.False(layout["showlegend"]!.GetValue<bool>());
         Assert.Equal(
-            ["sent<br><b>900</b> at y 900", "served<br><b>0</b> at y 0", "wait<br><b>90 ms</b> at y2 90"],
+            [
+                "sent<br><b>900</b> at y 900",
+                "served<br><b>0</b> at y 0",
+                $"wait<br><span style=\"color:{Palette.ColorOf(4)}\">■</span> <b>90 ms</b> at y2 90",
+            ],
             Labels(layout).Where(label => label["ay"] is not null)
                 .Select(label => $"{label["text"]} at {label["yref"]} {Number(label["y"])}"));
     }

@@ -1,11 +1,12 @@
 using System.Drawing;
 using System.Net;
 using System.Text.Json.Nodes;
+using System.Text.RegularExpressions;
 using static Fundamentals.Charts.Tests.Dashboards.DashboardRunTests;
 
 namespace Fundamentals.Charts.Tests.Dashboards;
 
-public sealed class RunLayoutTests
+public sealed partial class RunLayoutTests
 {
     private static readonly string[] Words = ["a", "p99", "load", "retries", "<b>&", "acknowledged", new('x', 80)];
 
@@ -53,13 +54,16 @@ public sealed class RunLayoutTests
             });
     }
 
+    [GeneratedRegex("<[^>]*>", RegexOptions.None, 1000)]
+    private static partial Regex Tag();
+
     /// <summary>Estimates where plotly.js draws an annotation, in pixels from the plot's top left corner.</summary>
     private sealed record Screen(double Width, double Height, int FontSize, int MarginLineLength)
     {
         public RectangleF BoxOf(JsonNode label, JsonNode layout)
         {
             var isInMargin = label["yref"].Text() != "paper";
-            var lines = label["text"].Text().Replace("<b>", "").Replace("</b>", "").Split("<br>")
+            var lines = label["text"].Text().Split("<br>").Select(line => Tag().Replace(line, ""))
                 .SelectMany(line => isInMargin ? Wrap(line) : [line]).ToList();
             var width = lines.Max(line => WebUtility.HtmlDecode(line).Length) * FontSize * 0.5;
             var height = lines.Count * FontSize * 1.3;
