@@ -16,16 +16,37 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
 
     public bool HasLogs => Nodes.Exists(node => node.State.Log.Count > 0);
 
+    /// <summary>Gets the panel's text. By default, it says what has changed since the panel before.</summary>
+    public string? Caption { get; init; }
+
+    /// <summary>Gets a value indicating whether this is the moment at which something goes wrong.</summary>
+    public bool IsViolation { get; init; }
+
+    /// <summary>Gets the log entry to keep in view. By default, the panel shows the end of the longest log.</summary>
+    public long? FocusIndex { get; init; }
+
+    public long FirstShownEntry => FirstEntry(Nodes, ShownEntries, FocusIndex);
+
+    /// <summary>Finds where a window of so many log entries starts.</summary>
+    public static long FirstEntry(List<(string Name, NodeState State)> nodes, int count, long? focus)
+    {
+        var end = nodes.Select(node => node.State.Log is [.., var last] ? last.Index : 0).DefaultIfEmpty().Max();
+        return Math.Max(1, Math.Min(end, focus + (count / 2) ?? end) - count + 1);
+    }
+
     /// <summary>Finds a crash or pause of a node.</summary>
-    public Fault? OutageOf(string node) =>
-        Faults.Find(fault => fault.Kind is FaultKind.Crash or FaultKind.Pause && fault.Nodes[0] == node);
+    public static Fault? OutageOf(string node, List<Fault> faults) =>
+        faults.Find(fault => fault.Kind is FaultKind.Crash or FaultKind.Pause && fault.Nodes[0] == node);
+
+    public Fault? OutageOf(string node) => OutageOf(node, Faults);
 
     public string Describe()
     {
+        var end = FirstShownEntry + ShownEntries;
         var nodes = Nodes.Select(node =>
             $"{Words.Name(node.Name)}: {Words.State(node.State) ?? "empty"}"
             + (OutageOf(node.Name) is { } outage ? $", {Words.Label(outage)}" : "")
-            + string.Concat(node.State.Log.TakeLast(ShownEntries).Select(entry =>
+            + string.Concat(node.State.Log.Where(entry => entry.Index < end).TakeLast(ShownEntries).Select(entry =>
                 $", entry {entry.Index} “{Words.Text(entry.Command)}” of term {entry.Term}{(entry.IsCommitted ? "" : " (uncommitted)")}")));
         return $"{Words.Text(Heading)}, at {Words.Time(At)}. {string.Join("; ", nodes)}.";
     }

@@ -17,9 +17,7 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
 
     private readonly List<string> _names = panels[0].Nodes.ConvertAll(node => node.Name);
 
-    // A value has one color throughout, in the order in which values first appear.
-    private readonly List<string?> _values =
-        [.. panels.SelectMany(panel => panel.Nodes).Select(node => node.State.Value).OfType<string>().Distinct()];
+    private readonly List<string> _values = Storyboard.ValuesOf(panels);
 
     private double CellsWidth => width - (2 * Inset) - NameWidth;
 
@@ -29,16 +27,15 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
     public void Draw(int index, string caption, Box box)
     {
         var (panel, left) = (panels[index], box.Left + Inset);
-        canvas.Rectangle(box, Ink.Paper, Ink.Faint, radius: 8);
+        canvas.Rectangle(box, Ink.Paper, panel.IsViolation ? Hue.Fault.Line : Ink.Faint, radius: 8);
         canvas.Badge(new(left + 10, box.Top + 22), index + 1);
         var time = Words.Time(panel.At);
         var timeLeft = box.Left + width - Inset - Font.Small.WidthOf(time);
-        canvas.Text(new(left + 28, box.Top + 22), Font.Name.Fit(panel.Heading, timeLeft - left - 36), Font.Name);
+        var ink = panel.IsViolation ? Hue.Fault.Line : Ink.Text;
+        canvas.Text(new(left + 28, box.Top + 22), Font.Name.Fit(panel.Heading, timeLeft - left - 36), Font.Name, ink);
         canvas.Text(new(timeLeft, box.Top + 22), time, Font.Small, Ink.Quiet);
 
-        // The columns show the end of the longest log. Their headings make it plain where that begins.
-        var last = panel.Nodes.SelectMany(node => node.State.Log).Select(entry => entry.Index).DefaultIfEmpty().Max();
-        var first = Math.Max(1, last - Columns + 1);
+        var first = panel.FirstShownEntry;
         for (var column = 0; panel.HasLogs && column < Columns; column++)
         {
             var heading = Font.Small.Fit($"entry {first + column}", (CellsWidth / Columns) - 6);
@@ -94,7 +91,7 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
 
     private void DrawValue(Spot corner, string? value)
     {
-        var hue = Hue.OfVersion(_values.IndexOf(value));
+        var hue = value is null ? Hue.Empty : Hue.OfVersion(_values.IndexOf(value));
         var cell = new Box(corner.X + NameWidth, corner.Y + 8, CellsWidth, CellHeight - 16);
         canvas.Rectangle(cell, hue.Fill, hue.Line);
         canvas.Text(new(cell.Left + 8, cell.Top + 16), Font.Value.Fit(value ?? "empty", cell.Width - 16), Font.Value);
@@ -108,13 +105,15 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
             canvas.Text(new(CellLeft(corner.X, 0), corner.Y + (CellHeight / 2)), text, Font.Small, Ink.Quiet);
         }
 
-        foreach (var entry in state.Log.Where(entry => entry.Index >= first).DistinctBy(entry => entry.Index))
+        var shown = state.Log.Where(entry => entry.Index >= first && entry.Index < first + Columns);
+        foreach (var entry in shown.DistinctBy(entry => entry.Index))
         {
             var left = CellLeft(corner.X, entry.Index - first) + 3;
             DrawEntry(entry, new(left, corner.Y, (CellsWidth / Columns) - 6, CellHeight));
         }
 
-        if (state.Log.LastOrDefault(entry => entry.IsCommitted) is { } committed && committed.Index >= first - 1)
+        if (state.Log.LastOrDefault(entry => entry.IsCommitted) is { } committed
+            && committed.Index >= first - 1 && committed.Index < first + Columns)
         {
             var x = CellLeft(corner.X, committed.Index - first + 1);
             canvas.Line(new(x, corner.Y - 1), new(x, corner.Y + CellHeight + 1), Ink.Text, 3);

@@ -34,20 +34,36 @@ public static class Storyboard
         var panels = moments.Select(moment => new Panel(
             moment.At,
             moment.Heading,
-            [.. nodes.Take(MaxNodes).Select(node => (node, StateAt(states[node], moment.At)))],
+            [.. nodes.Select(node => (node, StateAt(states[node], moment.At)))],
             [.. FaultsAt(faults, moment.At)])).ToList();
-
-        var canvas = new Canvas(Canvas.UsualWidth);
-        var bottom = canvas.Heading(title, panels.Exists(panel => panel.HasLogs)
+        var howToRead = panels.Exists(panel => panel.HasLogs)
             ? "Each row is a node's log, colored by term. The bar marks its commit index, and later entries are dashed."
-            : "Each row shows what one node holds.");
+            : "Each row shows what one node holds.";
+        return Draw(title, howToRead, panels);
+    }
+
+    /// <summary>Lists the values in the order in which they first appear, which gives each its color.</summary>
+    internal static List<string> ValuesOf(List<Panel> panels) =>
+    [
+        .. panels.SelectMany(panel => panel.Nodes.Take(MaxNodes)).Select(node => node.State.Value)
+            .OfType<string>().Distinct(),
+    ];
+
+    /// <summary>Draws panels that all have the same nodes.</summary>
+    internal static Diagram Draw(string title, string howToRead, List<Panel> panels)
+    {
+        var nodes = panels[0].Nodes.ConvertAll(node => node.Name);
+        panels = panels.ConvertAll(panel => panel with { Nodes = [.. panel.Nodes.Take(MaxNodes)] });
+        var canvas = new Canvas(Canvas.UsualWidth);
+        var bottom = canvas.Heading(title, howToRead);
         var width = (canvas.Width - (2 * Canvas.Margin) - Gap) / 2;
         var sentences = new List<string> { $"{Font.Clean(title, 200).TrimEnd('.')}." };
         var drawing = new PanelDrawing(canvas, panels, width);
         foreach (var row in panels.Index().Chunk(2))
         {
             var top = bottom + Gap;
-            var captions = Array.ConvertAll(row, entry => entry.Item.ChangesSince(panels.ElementAtOrDefault(entry.Index - 1)));
+            var captions = Array.ConvertAll(row, entry =>
+                entry.Item.Caption ?? entry.Item.ChangesSince(panels.ElementAtOrDefault(entry.Index - 1)));
             var height = captions.Max(drawing.HeightOf);
             foreach (var (column, (index, panel)) in row.Index())
             {
