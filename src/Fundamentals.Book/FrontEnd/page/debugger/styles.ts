@@ -22,9 +22,9 @@ ul { margin: 0; padding: 0; list-style: none; }
 .node.active { border-left-color: var(--text); }
 .facts { display: flex; flex-wrap: wrap; gap: 0 0.6rem; }
 mark { padding: 0 0.2rem; font-weight: 600; color: var(--text); background: var(--changed); border-radius: 3px; }
-.leader { padding: 0 0.5rem; color: var(--paper); background: var(--hue-line); border-radius: 99px; }
+.leader { padding: 0 0.5rem; color: var(--paper); background-color: var(--hue-line); border-radius: 99px; }
 mark.leader, .entry.changed { box-shadow: 0 0 0 3px var(--changed); }
-.value, .entry { padding: 0.1rem 0.2rem; background: var(--hue-fill); border: 1px solid var(--hue-line); }
+.value, .entry { padding: 0.1rem 0.2rem; background-color: var(--hue-fill); border: 1px solid var(--hue-line); }
 .value, .entry { margin-top: 0.25rem; border-radius: 4px; }
 .log { display: grid; grid-template-columns: repeat(5, minmax(0, 1fr)); gap: 0.25rem; min-height: 2.6rem; }
 .log small { grid-column: 1 / -1; align-self: center; }
