@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text;
-using Fundamentals.Exercises.Challenges;
 
 namespace Fundamentals.Exercises;
 
@@ -32,8 +31,7 @@ internal static class ExerciseHtml
             html.Append("</table>");
         }
 
-        html.Append(Note(result.Note)).Append(OfferHints(result.HintCall)).Append("</div>");
-        return html.Append(result.Failure?.Replay is { } replay ? ReplayHtml.Of(replay) : "").ToString();
+        return html.Append(Note(result.Note)).Append(OfferHints(result.HintCall)).Append("</div>").ToString();
     }
 
     public static string Of(Hint hint) =>

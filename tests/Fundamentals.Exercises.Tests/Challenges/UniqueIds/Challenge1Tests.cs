@@ -101,7 +101,6 @@ public sealed class Challenge1Tests : IDisposable
 
         Assert.Equal((property, scenario), (failure?.Property, failure?.Scenario));
         Assert.NotNull(failure!.Diagram);
-        Assert.Single(failure.Replay!.Events, key => key.IsViolation);
     }
 
     [Theory]
