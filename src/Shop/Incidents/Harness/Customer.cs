@@ -1,0 +1,108 @@
+using System.Diagnostics;
+using System.Net.Http.Json;
+using System.Text.Json.Nodes;
+using Microsoft.Net.Http.Headers;
+
+namespace Incidents.Harness;
+
+/// <summary>What the checkout page sends.</summary>
+internal sealed record Purchase(Guid OrderId, string Customer, string Card)
+{
+    public int ProductId { get; init; } = 1;
+
+    public int Quantity { get; init; } = 1;
+
+    public string Address { get; init; } = "1 High Street";
+}
+
+/// <summary>The shop's response. The status is 0 if the server crashed first.</summary>
+internal sealed record Response(int Status, JsonNode? Body, string? ContentType = null)
+{
+    public override string ToString() => Status switch
+    {
+        0 => "no response",
+        _ when Body is JsonObject body && (body["detail"] ?? body["status"]) is { } detail && Status < 500 =>
+            $"{Status}: {detail}",
+        _ when Body is JsonObject body && body["priceCents"] is { } cents => $"{Status}: {(int)cents / 100} EUR",
+        _ when Body is JsonArray list => $"{Status}: a list of {list.Count}",
+        _ => $"{Status}",
+    };
+}
+
+/// <summary>A person with a browser, which keeps its cookies.</summary>
+internal sealed class Customer(World world, string name)
+{
+    private static readonly TimeSpan BrowserTimeout = TimeSpan.FromMinutes(2), RealTimerAllowance = TimeSpan.FromSeconds(5);
+
+    private readonly Dictionary<string, (string Value, DateTimeOffset? Expires)> _cookies = [];
+
+    /// <summary>The trace that this browser's requests belong to.</summary>
+    public ActivityTraceId Trace { get; } = ActivityTraceId.CreateRandom();
+
+    private DateTimeOffset Now => world.Scheduler.Clock.GetUtcNow();
+
+    public Purchase NewPurchase() => new(new($"00000000-0000-0000-0000-{++world.OrdersPlaced:D12}"), name, $"card-{name}");
+
+    public Response Buy(Purchase purchase, Server? server = null) => Await(StartBuying(purchase, server));
+
+    public Task<Response> StartBuying(Purchase purchase, Server? server = null) =>
+        Start(HttpMethod.Post, "/orders", purchase, server);
+
+    public Response Get(string path, Server? server = null) => Await(Start(HttpMethod.Get, path, server: server));
+
+    /// <summary>Sends a request, and lets the shop work on it until it responds or has to wait.</summary>
+    public Task<Response> Start(HttpMethod method, string path, object? body = null, Server? server = null)
+    {
+        server ??= world.Server;
+        Note($"{name} sends {method} {path} to server {server.Name}.");
+        return world.Scheduler.Start(name, () => SendAsync(method, path, body, server));
+    }
+
+    /// <summary>Lets time pass until the response arrives, and fails the test if it doesn't.</summary>
+    public Response Await(Task<Response> response, TimeSpan? limit = null)
+    {
+        var timeout = limit ?? BrowserTimeout;
+        world.Scheduler.RunFor(timeout, until: () => response.IsCompleted);
+
+        // HttpClient.Timeout, CancelAfter and EF Core's retries use real timers, and they can be valid fixes.
+        if (!response.IsCompleted)
+        {
+            Task.WaitAny(response, Task.Delay(limit ?? RealTimerAllowance));
+            world.Scheduler.RunUntilIdle();
+        }
+
+        world.Require(response.IsCompleted, $"{name} is still waiting for a response after {timeout.TotalSeconds} s.");
+        return response.GetAwaiter().GetResult();
+    }
+
+    private async Task<Response> SendAsync(HttpMethod method, string path, object? body, Server server)
+    {
+        using var request = new HttpRequestMessage(method, path);
+        request.Content = body as HttpContent ?? (body is null ? null : JsonContent.Create(body));
+        request.Headers.Add("traceparent", $"00-{Trace}-{ActivitySpanId.CreateRandom()}-01");
+        var cookies = _cookies.Where(cookie => !(cookie.Value.Expires <= Now)).Select(c => $"{c.Key}={c.Value.Value}");
+        request.Headers.TryAddWithoutValidation("Cookie", string.Join("; ", cookies));
+
+        using var received = await server.Client.SendAsync(request);
+        var response = server.HasCrashed ? new(0, null) : await ReadAsync(received);
+        Note($"{name} gets {response}".TrimEnd('.') + '.');
+        return response;
+    }
+
+    private async Task<Response> ReadAsync(HttpResponseMessage received)
+    {
+        var cookies = received.Headers.TryGetValues("Set-Cookie", out var headers) ? headers.ToList() : [];
+        foreach (var cookie in SetCookieHeaderValue.ParseList(cookies))
+            _cookies[cookie.Name.ToString()] = (cookie.Value.ToString(), Now + cookie.MaxAge ?? cookie.Expires);
+
+        var type = received.Content.Headers.ContentType?.MediaType;
+        var isJson = type?.EndsWith("json", StringComparison.Ordinal) == true;
+        return new((int)received.StatusCode, isJson ? await received.Content.ReadFromJsonAsync<JsonNode>() : null, type);
+    }
+
+    private void Note(string text)
+    {
+        if (name != Steps.Inspector)
+            world.Story.Note(text);
+    }
+}

@@ -1,0 +1,112 @@
+using System.Diagnostics;
+using System.Net;
+using Shop.StandIns;
+
+namespace Incidents.Harness;
+
+internal enum Service
+{
+    Payments,
+    Warehouse,
+    Recommendations,
+}
+
+/// <summary>What goes wrong with a call. The service may do its work even so.</summary>
+internal sealed record Fault(bool DoesTheWork, int? Status = null, TimeSpan Delay = default, bool Resets = false)
+{
+    public static readonly Fault LosesTheResponse = new(DoesTheWork: true, Resets: true);
+    public static readonly Fault NeverResponds = new(DoesTheWork: true, Delay: Timeout.InfiniteTimeSpan);
+    public static readonly Fault RefusesConnections = new(DoesTheWork: false, Resets: true);
+
+    public static Fault FailsAfterTheWork(int status) => new(DoesTheWork: true, status);
+
+    public static Fault Fails(int status) => new(DoesTheWork: false, status);
+
+    public static Fault Takes(TimeSpan delay) => new(DoesTheWork: true, Delay: delay);
+}
+
+/// <summary>The network between the shop and the stand-ins for other services.</summary>
+internal sealed class Network(World world)
+{
+    private readonly Dictionary<Service, Func<string, Fault?>> _faults = [];
+    private readonly List<string> _keys = [];
+
+    public OutsideServices Outside { get; } = new();
+
+    /// <summary>For each call: its URL, and the traces that it belongs to or links to.</summary>
+    public List<(Uri Url, ActivityTraceId[] Traces)> Calls { get; } = [];
+
+    /// <summary>Makes calls fail from now on, or only a number of them, or only those whose body contains a text.</summary>
+    public void Break(Service service, Fault fault, int times = int.MaxValue, string containing = "") =>
+        _faults[service] = body => body.Contains(containing) && times-- > 0 ? fault : null;
+
+    public void Heal(Service service)
+    {
+        _faults.Remove(service);
+        world.Story.Note($"{service} is healthy again.");
+    }
+
+    public HttpMessageHandler HandlerFor(Server server) => new Handler(this, server);
+
+    // A real handler sends the current activity's ID as the traceparent header.
+    private static IEnumerable<ActivityTraceId> CurrentTraces()
+    {
+        for (var activity = Activity.Current; activity is not null; activity = activity.Parent)
+        {
+            yield return activity.TraceId;
+            foreach (var link in activity.Links)
+                yield return link.Context.TraceId;
+        }
+    }
+
+    private async Task<HttpResponseMessage> SendAsync(Server server, HttpRequestMessage request, CancellationToken token)
+    {
+        var url = request.RequestUri!;
+        if (!Enum.TryParse<Service>(url.Host.Split('.')[0], ignoreCase: true, out var service))
+            throw new HttpRequestException($"The tests have no stand-in for {url.Host}.");
+
+        var body = request.Content is null ? "" : await request.Content.ReadAsStringAsync(token);
+        var step = await world.Steps.BeginAsync(server, StepKind.Call, $"call {service}{DescribeKey(request)}");
+        lock (Calls)
+            Calls.Add((url, [.. CurrentTraces()]));
+        var fault = _faults.GetValueOrDefault(service)?.Invoke(body) ?? Fault.Takes(TimeSpan.Zero);
+        var reply = fault.DoesTheWork ? Outside.Handle(request, body) : null;
+        world.Story.Record(step, Describe(reply, fault));
+
+        await Task.Delay(fault.Delay, world.Scheduler.Clock, token);
+        if (fault.Resets)
+            throw new HttpRequestException("The connection was reset.");
+        return fault.Status is { } status ? new((HttpStatusCode)status) : reply!.ToResponse();
+    }
+
+    private static string Describe(Reply? reply, Fault fault) => (reply, fault) switch
+    {
+        (null, { Resets: true }) => "the connection is refused",
+        (null, _) => $"it responds {fault.Status}",
+        (_, { Resets: true }) => $"it {reply.Summary}, but its response is lost",
+        (_, { Status: { } status }) => $"it {reply.Summary}, but a gateway responds {status}",
+        _ when fault == Fault.NeverResponds => $"it {reply.Summary}, but its response never arrives",
+        _ when fault.Delay > TimeSpan.Zero => $"it {reply.Summary} after {fault.Delay.TotalSeconds} s",
+        _ => $"it {reply.Summary} ({reply.Status})",
+    };
+
+    // Keys may be random, and the story must be the same every time.
+    private string DescribeKey(HttpRequestMessage request)
+    {
+        if (OutsideServices.IdempotencyKeyOf(request) is not { } key)
+            return "";
+        lock (_keys)
+        {
+            if (!_keys.Contains(key))
+                _keys.Add(key);
+            return $" with key #{_keys.IndexOf(key) + 1}";
+        }
+    }
+
+    private sealed class Handler(Network network, Server server) : HttpMessageHandler
+    {
+        protected override Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken) =>
+            network.SendAsync(server, request, cancellationToken);
+    }
+}

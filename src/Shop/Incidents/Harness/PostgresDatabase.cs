@@ -1,0 +1,115 @@
+using System.Collections.Concurrent;
+using System.Data;
+using System.Data.Common;
+using Fundamentals.Labs;
+using Npgsql;
+
+namespace Incidents.Harness;
+
+/// <summary>A real PostgreSQL primary and standby, which the lab kit starts once for all scenarios.</summary>
+internal sealed class PostgresDatabase : ITestDatabase
+{
+    private static readonly Lazy<(string Primary, string Standby)> Servers = new(() => StartAsync().GetAwaiter().GetResult());
+
+    // The servers stop when this process ends, but only as long as the lab hasn't been collected.
+    private static readonly Lab Lab = new();
+
+    private readonly ConcurrentDictionary<NpgsqlConnection, bool> _connections = [];
+    private readonly NpgsqlConnection _monitor;
+
+    public PostgresDatabase(bool hasSeparateReplica)
+    {
+        Primary = Servers.Value.Primary;
+        Replica = hasSeparateReplica ? Servers.Value.Standby : Primary;
+        _monitor = Open(Primary);
+        Query(_monitor, "DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+    }
+
+    public string Name => "Postgres";
+
+    public string Primary { get; }
+
+    public string Replica { get; }
+
+    public bool IsReplica(DbConnection connection) => Replica != Primary && connection.ConnectionString == Replica;
+
+    public void SyncReplica()
+    {
+        using var standby = Open(Replica);
+        var position = Query(_monitor, "SELECT pg_current_wal_lsn()::text");
+        Query(standby, "SELECT pg_wal_replay_resume()");
+        WaitUntil(standby, $"SELECT pg_last_wal_replay_lsn() >= '{position}'");
+        Query(standby, "SELECT pg_wal_replay_pause()");
+        WaitUntil(standby, "SELECT pg_get_wal_replay_pause_state() = 'paused'");
+    }
+
+    public void Watch(DbConnection connection) => _connections.TryAdd((NpgsqlConnection)connection, true);
+
+    // A command that waits for a paused transaction's lock isn't busy. A deadlock is, until the server breaks it.
+    public bool IsBusy()
+    {
+        try
+        {
+            var active = _connections.Keys.Where(IsActive).Select(connection => connection.ProcessID).ToList();
+            return active.Count > 0 && Query(_monitor, $"""
+                SELECT bool_and(pg_blocking_pids(pid) <> '{"{}"}') AND NOT bool_and(pg_blocking_pids(pid) <@ pids)
+                FROM (SELECT ARRAY[{string.Join(',', active)}] AS pids) AS active, unnest(pids) AS pid
+                """) is false;
+        }
+        catch (Exception error) when (error is InvalidOperationException or NullReferenceException)
+        {
+            // A connection was just opening or closing on another thread.
+            return true;
+        }
+    }
+
+    public void Dispose() => _monitor.Dispose();
+
+    private static async Task<(string, string)> StartAsync()
+    {
+        var pair = await PostgresPair.StartAsync(Lab);
+        await using var example = pair.Connect("shop", pair.Primary.Name);
+        return (At(pair.Primary), At(pair.Standby));
+
+        // Without the lab's proxies, and without real timeouts, because a test may hold a lock for a long time.
+        string At(LabServer server) => new NpgsqlConnectionStringBuilder(example.ConnectionString)
+        {
+            Port = server.Port,
+            Timeout = 0,
+            CommandTimeout = 0,
+            SslMode = SslMode.Disable,
+            GssEncryptionMode = GssEncryptionMode.Disable,
+        }.ToString();
+    }
+
+    // The standby listens on its port a moment before it accepts queries.
+    private static NpgsqlConnection Open(string connectionString)
+    {
+        var connection = new NpgsqlConnection(connectionString);
+        SpinWait.SpinUntil(() =>
+        {
+            try
+            {
+                connection.Open();
+                return true;
+            }
+            catch (PostgresException error) when (error.SqlState == PostgresErrorCodes.CannotConnectNow)
+            {
+                return false;
+            }
+        });
+        return connection;
+    }
+
+    private static void WaitUntil(NpgsqlConnection connection, string condition) =>
+        SpinWait.SpinUntil(() => Query(connection, condition) is true);
+
+    private static object? Query(NpgsqlConnection connection, string sql)
+    {
+        using var command = new NpgsqlCommand(sql, connection);
+        return command.ExecuteScalar();
+    }
+
+    private static bool IsActive(NpgsqlConnection connection) =>
+        (connection.FullState & (ConnectionState.Connecting | ConnectionState.Executing)) != 0;
+}

@@ -1,0 +1,42 @@
+namespace Incidents.Harness;
+
+/// <summary>Runs a test's scenario. It gets a thread of its own, because it waits for the pool to be idle.</summary>
+internal static class Scenario
+{
+    private const string TryPostgres = "Run it on PostgreSQL to find out: dotnet test -e Database=Postgres";
+
+    public static Task Run(Action<World> scenario, bool hasSeparateReplica = false) => RunAll(
+        () => RunOnce(scenario, trapAt: 0, hasSeparateReplica).Doubt);
+
+    /// <summary>Sets off the scenario's crash or pause at the first step, then at the second, until none is left.</summary>
+    public static Task ForEachStep(Action<World> scenario) => RunAll(() =>
+    {
+        string? firstDoubt = null;
+        for (var trapAt = 1; ; trapAt++)
+        {
+            var (wasTrapped, doubt) = RunOnce(scenario, trapAt, hasSeparateReplica: false);
+            firstDoubt ??= doubt;
+            Assert.True(wasTrapped || trapAt > 1, "The shop took no step that the test could interrupt.");
+            if (!wasTrapped)
+                return firstDoubt;
+        }
+    });
+
+    private static async Task RunAll(Func<string?> runs)
+    {
+        var doubt = await Task.Factory.StartNew(
+            runs, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        Assert.SkipWhen(doubt is not null, $"NOT SOLVED YET: SQLite can't tell whether this fix is right. {doubt} {TryPostgres}");
+    }
+
+    private static (bool WasTrapped, string? Doubt) RunOnce(Action<World> scenario, int trapAt, bool hasSeparateReplica)
+    {
+        using var world = new World(trapAt, hasSeparateReplica);
+        scenario(world);
+        var hadRace = world.Steps.Trapped is { Server.HasCrashed: false };
+        var doubt = world.Database.UnportableSql is { } sql
+            ? $"PostgreSQL needs quoted names, and ON CONFLICT instead of INSERT OR, so it may reject: {sql}"
+            : hadRace ? world.Database.IsolationDoubt : null;
+        return (world.Steps.Trapped is not null, doubt);
+    }
+}

@@ -1,0 +1,47 @@
+using System.Data.Common;
+using System.Text.RegularExpressions;
+
+namespace Incidents.Harness;
+
+/// <summary>The gist of a command: whether it writes, its table, and a description for the story.</summary>
+internal sealed partial record Sql(bool IsWrite, string Table, string Text)
+{
+    private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture;
+
+    public static Sql Of(DbCommand command)
+    {
+        var writes = Write().Matches(command.CommandText);
+        if (writes.Count == 0)
+        {
+            var table = From().Match(command.CommandText).Groups["table"].Value;
+            return new(IsWrite: false, table, $"read {table}");
+        }
+
+        var values = Assignment().Matches(command.CommandText).Select(match => ValueOf(match, command)).OfType<string>();
+        var text = string.Join(" and ", writes.Select(w => $"{w.Groups["verb"].Value.ToLowerInvariant()} {w.Groups["table"]}"));
+        return new(IsWrite: true, writes[0].Groups["table"].Value, values.Any() ? $"{text} ({string.Join(", ", values)})" : text);
+    }
+
+    /// <summary>Tells whether handwritten SQL has one of the usual things that only SQLite accepts.</summary>
+    public static bool IsSqliteOnly(DbCommand command) => SqliteOnly().IsMatch(command.CommandText);
+
+    private static string? ValueOf(Match assignment, DbCommand command)
+    {
+        var value = assignment.Groups["value"].Value;
+        var parameter = command.Parameters.Cast<DbParameter>()
+            .FirstOrDefault(p => p.ParameterName.TrimStart('@') == value.TrimStart('@'));
+        return $"{assignment.Groups["column"]} = {parameter?.Value ?? value.Trim('\'')}";
+    }
+
+    [GeneratedRegex("""(?<!FOR |DO )\b(?<verb>INSERT( OR \w+)? INTO|UPDATE|DELETE FROM)\s+"?(?<table>\w+)""", Options, 1000)]
+    private static partial Regex Write();
+
+    [GeneratedRegex("""\bFROM\s+"?(?<table>\w+)""", Options, 1000)]
+    private static partial Regex From();
+
+    [GeneratedRegex("""(SET|,)\s+"(?<column>Stock|Status|PriceCents)" = (?<value>@\w+|'\w+')""", Options, 1000)]
+    private static partial Regex Assignment();
+
+    [GeneratedRegex(@"\b(?i:INSERT\s+OR)\b|\b(?i:FROM|INTO|UPDATE)\s+[A-Z][a-z]", RegexOptions.ExplicitCapture, 1000)]
+    private static partial Regex SqliteOnly();
+}

@@ -1,0 +1,110 @@
+namespace Incidents.Harness;
+
+internal enum StepKind
+{
+    Read,
+    ReplicaRead,
+
+    /// <summary>The moment after a query has returned, before the shop uses its result.</summary>
+    AfterRead,
+    Write,
+    Call,
+}
+
+/// <summary>One query, commit or HTTP call of the shop's.</summary>
+/// <param name="Actor">The customer whose request it's for, or the worker's class name.</param>
+/// <param name="Text">What it does, such as "read Products".</param>
+internal sealed record Step(string Actor, Server Server, StepKind Kind, string Text)
+{
+    public bool IsByWorker => Server.WorkerNames.Contains(Actor);
+
+    public bool IsRead => Kind is StepKind.Read or StepKind.ReplicaRead;
+
+    public string Who => IsByWorker ? $"{Actor} on {Server.Name}" : $"{Actor}'s request";
+}
+
+internal sealed class ServerCrashedException() : Exception("This server has crashed.");
+
+/// <summary>The gate that all of the shop's I/O passes through, where a test can crash or pause it.</summary>
+/// <param name="trapAt">Which of the matching steps sets off the trap, counting from 1.</param>
+internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
+{
+    /// <summary>The actor of the test's own requests, which are left out of the story.</summary>
+    public const string Inspector = "inspector";
+
+    private const int MaxStepsPerTurn = 1000;
+
+    private readonly Lock _lock = new();
+    private readonly List<Step> _all = [];
+    private readonly TaskCompletionSource _resumed = new(TaskCreationOptions.RunContinuationsAsynchronously);
+    private (Func<Step, bool> Matches, bool Crashes)? _trap;
+    private int _matched;
+    private (int Turn, int Steps) _current;
+
+    /// <summary>The step at which the trap went off, if it has.</summary>
+    public Step? Trapped { get; private set; }
+
+    public IReadOnlyList<Step> All => _all;
+
+    public TimeSpan ReadLatency { get; set; }
+
+    /// <summary>Who ran too many steps without waiting for anything, if anyone did.</summary>
+    public string? Runaway { get; private set; }
+
+    public void CrashBefore(Func<Step, bool> matches) => _trap = (matches, Crashes: true);
+
+    public void PauseBefore(Func<Step, bool> matches) => _trap = (matches, Crashes: false);
+
+    public void Resume()
+    {
+        _trap = null;
+        if (Trapped is { Server.HasCrashed: false } && !_resumed.Task.IsCompleted)
+            story.Note($"{Trapped.Who} continues.");
+        scheduler.Start(Trapped?.Actor ?? "", () => Task.FromResult(_resumed.TrySetResult()));
+    }
+
+    /// <summary>Waits until a step may run. Returns null for one that isn't part of the scenario.</summary>
+    public async Task<Step?> BeginAsync(Server server, StepKind kind, string text)
+    {
+        if (!server.HasStarted || scheduler.Actor == Inspector)
+            return null;
+
+        var step = new Step(scheduler.Actor, server, kind, text);
+        await AdmitAsync(step);
+
+        // Every later step fails too, so no catch or finally block can do anything that a dead process couldn't.
+        if (server.HasCrashed)
+            throw new ServerCrashedException();
+        if (step.IsRead && !step.IsByWorker)
+            await Task.Delay(ReadLatency, scheduler.Clock);
+        return step;
+    }
+
+    private Task AdmitAsync(Step step)
+    {
+        lock (_lock)
+        {
+            _current = (scheduler.Turn, _current.Turn == scheduler.Turn ? _current.Steps + 1 : 1);
+            if (_current.Steps > MaxStepsPerTurn)
+            {
+                Runaway ??= step.Server.HasCrashed ? null : step.Who;
+                return new TaskCompletionSource().Task;
+            }
+
+            _all.Add(step);
+            if (_trap is not var (matches, crashes) || !matches(step) || ++_matched != trapAt)
+                return Task.CompletedTask;
+
+            Trapped = step;
+            if (!crashes)
+            {
+                story.Note($"{step.Who} is held up just before it can {step.Text}.");
+                return _resumed.Task;
+            }
+
+            story.Note($"{step.Server.Title} CRASHES just before {step.Who} can {step.Text}.");
+            step.Server.HasCrashed = true;
+            return Task.CompletedTask;
+        }
+    }
+}

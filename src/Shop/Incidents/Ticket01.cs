@@ -1,0 +1,62 @@
+namespace Incidents;
+
+/// <summary>A customer was charged twice.</summary>
+public sealed class Ticket01
+{
+    [Fact]
+    public async Task A_lost_response_charges_the_card_once()
+    {
+        foreach (var fault in new[] { Fault.LosesTheResponse, Fault.NeverResponds, Fault.FailsAfterTheWork(504) })
+        {
+            await Scenario.Run(world =>
+            {
+                var ann = world.Customer("Ann");
+                var purchase = ann.NewPurchase();
+                world.Network.Break(Service.Payments, fault, times: 1);
+
+                // After an error page, she presses the button again.
+                if (ann.Buy(purchase).Status >= 500)
+                    ann.Buy(purchase);
+                world.Settle();
+
+                RequireOneCharge(world, purchase);
+            });
+        }
+    }
+
+    [Fact]
+    public Task A_double_click_charges_the_card_once() => Scenario.ForEachStep(world =>
+    {
+        var ann = world.Customer("Ann");
+        var purchase = ann.NewPurchase();
+        var serverB = world.ServerB;
+        world.Steps.PauseBefore(step => step is { Actor: "Ann", Server.Name: "A", Kind: not StepKind.AfterRead });
+
+        var firstClick = ann.StartBuying(purchase);
+        var secondClick = ann.StartBuying(purchase, serverB);
+        world.Steps.Resume();
+        ann.Await(firstClick);
+        ann.Await(secondClick);
+
+        RequireOneCharge(world, purchase);
+    });
+
+    [Fact]
+    public Task Buying_the_same_book_again_charges_the_card_again() => Scenario.Run(world =>
+    {
+        var ann = world.Customer("Ann");
+        var purchase = ann.NewPurchase();
+
+        ann.Buy(purchase);
+        ann.Buy(ann.NewPurchase());
+
+        var charges = world.ChargesFor(purchase);
+        world.Require(charges == 2, $"Ann placed two separate orders, but the number of charges is {charges}.");
+    });
+
+    private static void RequireOneCharge(World world, Purchase purchase)
+    {
+        var charges = world.ChargesFor(purchase);
+        world.Require(charges == 1, $"Ann placed one order and was charged {charges} times.");
+    }
+}

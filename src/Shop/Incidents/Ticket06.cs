@@ -1,0 +1,60 @@
+namespace Incidents;
+
+/// <summary>Double loyalty points.</summary>
+public sealed class Ticket06
+{
+    [Fact]
+    public Task A_crash_in_the_background_awards_the_points_once() => Scenario.ForEachStep(world =>
+    {
+        var ann = world.Customer("Ann");
+        world.Steps.CrashBefore(IsBackgroundWork);
+
+        ann.Buy(ann.NewPurchase());
+        world.Settle();
+
+        RequirePoints(world, 20);
+    });
+
+    [Fact]
+    public Task A_slow_worker_awards_the_points_once() => Scenario.ForEachStep(world =>
+    {
+        var ann = world.Customer("Ann");
+        _ = (world.ServerA, world.ServerB);
+        world.Steps.PauseBefore(IsBackgroundWork);
+
+        ann.Buy(ann.NewPurchase());
+        world.Settle();
+        world.Steps.Resume();
+        world.Settle();
+
+        RequirePoints(world, 20);
+    });
+
+    [Fact]
+    public Task Each_order_earns_its_own_points() => Scenario.Run(world =>
+    {
+        var ann = world.Customer("Ann");
+
+        ann.Buy(ann.NewPurchase());
+        world.Settle();
+        ann.Buy(ann.NewPurchase());
+        world.Settle();
+
+        RequirePoints(world, 40);
+    });
+
+    // Reads are left out, because an idle worker never stops making them.
+    private static bool IsBackgroundWork(Step step) => step is { IsByWorker: true, Kind: StepKind.Write or StepKind.Call };
+
+    private static void RequirePoints(World world, int expected)
+    {
+        var points = world.PointsOf("Ann");
+        world.Require(points == expected, $"Ann spent {expected} EUR, so she should have {expected} points. She has {points}.");
+        world.Require(
+            !world.Network.Outside.Parcels.Any(parcel => world.IsDeadLettered(parcel.OrderId)),
+            "Ann's order was handled, but its message ended up among the dead letters.");
+        var calls = world.Network.Calls.Count;
+        world.Settle();
+        world.Require(world.Network.Calls.Count == calls, "Ann's order was handled, but its message keeps coming back.");
+    }
+}

@@ -1,0 +1,41 @@
+namespace Incidents;
+
+/// <summary>Product pages won't load.</summary>
+public sealed class Ticket10
+{
+    private static readonly TimeSpan Budget = TimeSpan.FromSeconds(2);
+
+    [Fact]
+    public async Task The_page_loads_within_two_seconds_without_recommendations()
+    {
+        Fault[] faults = [Fault.NeverResponds, Fault.Fails(500), Fault.RefusesConnections, Fault.Fails(200)];
+        foreach (var fault in faults)
+        {
+            await Scenario.Run(world =>
+            {
+                var ann = world.Customer("Ann");
+                world.Network.Break(Service.Recommendations, fault);
+
+                var page = ann.Await(ann.Start(HttpMethod.Get, "/products/1"), Budget);
+
+                world.Require(page.Status == 200 && (int?)page.Body?["priceCents"] == 2000, "Ann can't see the book's price.");
+            });
+        }
+    }
+
+    [Fact]
+    public Task Recommendations_come_back_when_the_service_does() => Scenario.Run(world =>
+    {
+        var ann = world.Customer("Ann");
+        world.Network.Break(Service.Recommendations, Fault.Fails(500));
+        ann.Get("/products/1");
+
+        world.Network.Break(Service.Recommendations, Fault.Takes(TimeSpan.FromMilliseconds(300)));
+        world.Settle();
+        var page = ann.Get("/products/1");
+
+        world.Require(
+            page.Body?["alsoBought"]?.AsArray().Count == 2,
+            "The recommendations service is back to its usual 300 ms, but the page recommends nothing.");
+    });
+}

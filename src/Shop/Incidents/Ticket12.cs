@@ -1,0 +1,27 @@
+namespace Incidents;
+
+/// <summary>We can't follow an order to the warehouse.</summary>
+public sealed class Ticket12
+{
+    [Fact]
+    public Task Each_parcel_belongs_to_the_trace_of_its_checkout() => Scenario.Run(world =>
+    {
+        Customer[] customers = [world.Customer("Ann"), world.Customer("Bob")];
+        var purchases = Array.ConvertAll(customers, customer => customer.NewPurchase());
+        foreach (var (customer, purchase) in customers.Zip(purchases))
+            customer.Buy(purchase);
+
+        world.Story.Note("Server A is shut down for a deployment.");
+        world.ServerA.Kill();
+        world.Settle();
+
+        foreach (var (customer, purchase) in customers.Zip(purchases))
+        {
+            var calls = world.Network.Calls.FindAll(call => call.Url.AbsolutePath == $"/parcels/{purchase.OrderId}");
+            world.Require(calls.Count > 0, $"{purchase.Customer}'s order never reached the warehouse.");
+            world.Require(
+                calls.TrueForAll(call => call.Traces.Contains(customer.Trace)),
+                $"The warehouse call for {purchase.Customer}'s order is in a different trace from the checkout, with no link to it.");
+        }
+    });
+}

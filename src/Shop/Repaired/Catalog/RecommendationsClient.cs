@@ -1,0 +1,32 @@
+using Polly;
+
+namespace Shop;
+
+/// <summary>Fetches the "customers also bought" titles for a product page.</summary>
+public sealed class RecommendationsClient(HttpClient http, ILogger<RecommendationsClient> logger)
+{
+    public async Task<string[]> GetAsync(int productId, CancellationToken cancellationToken)
+    {
+        try
+        {
+            var path = $"products/{productId}";
+            return await http.GetFromJsonAsync<string[]>(path, cancellationToken) ?? [];
+        }
+        catch (Exception error) when (!cancellationToken.IsCancellationRequested)
+        {
+            // The page is still useful without them, whatever went wrong.
+            logger.LogWarning(error, "No recommendations for product {ProductId}", productId);
+            return [];
+        }
+    }
+}
+
+public static class RecommendationsSetup
+{
+    // No retries: the page can't wait for them, and a struggling service doesn't need more load.
+    public static void AddRecommendationsClient(this IServiceCollection services) => services
+        .AddHttpClient<RecommendationsClient>(
+            http => http.BaseAddress = new("https://recommendations.example/"))
+        .AddResilienceHandler(
+            "optional", pipeline => pipeline.AddTimeout(TimeSpan.FromMilliseconds(500)));
+}

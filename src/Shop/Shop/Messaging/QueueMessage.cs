@@ -1,0 +1,22 @@
+using System.Text.Json;
+
+namespace Shop;
+
+public sealed class QueueMessage
+{
+    public long Id { get; set; }
+
+    public required string Body { get; set; }
+
+    public required string HeadersJson { get; set; }
+
+    /// <summary>How many times the message has been received, including this time.</summary>
+    public int Deliveries { get; set; }
+
+    public DateTime VisibleAt { get; set; }
+
+    public string? DeadLetterReason { get; set; }
+
+    public string? GetHeader(string name) =>
+        JsonSerializer.Deserialize<Dictionary<string, string?>>(HeadersJson)?.GetValueOrDefault(name);
+}

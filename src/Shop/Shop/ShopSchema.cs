@@ -1,0 +1,20 @@
+using Microsoft.EntityFrameworkCore;
+
+namespace Shop;
+
+public abstract class ShopSchema(DbContextOptions options) : DbContext(options)
+{
+    public DbSet<Product> Products => Set<Product>();
+
+    public DbSet<Order> Orders => Set<Order>();
+
+    public DbSet<PointsEntry> Points => Set<PointsEntry>();
+
+    public DbSet<QueueMessage> Queue => Set<QueueMessage>();
+
+    protected override void OnModelCreating(ModelBuilder modelBuilder)
+    {
+        modelBuilder.Entity<Order>().Property(order => order.Status).HasConversion<string>();
+        modelBuilder.Entity<Product>().HasData(Product.Samples);
+    }
+}

@@ -1,0 +1,9 @@
+namespace Shop;
+
+public static class Workers
+{
+    public static void AddWorkers(this IServiceCollection services)
+    {
+        services.AddHostedService<OrderConsumer>();
+    }
+}

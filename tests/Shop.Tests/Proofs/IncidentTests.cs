@@ -1,0 +1,130 @@
+using static Shop.Tests.Proofs.Variant;
+
+namespace Shop.Tests.Proofs;
+
+/// <summary>The incidents fail for each bug and each wrong fix, and pass for each right one.</summary>
+public sealed class IncidentTests
+{
+    // What the broken shop's first failure says, for each ticket.
+    private static readonly string[] Symptoms =
+    [
+        "charged 2 times", "told that her card was declined", "sold 3", "no record of her order", "never heard of it",
+        "She has 40", "hasn't shipped", "query 10 times", "20 EUR", "still waiting", "doesn't show that", "different trace",
+    ];
+
+    private static readonly Dictionary<string, ShopBuild> BrokenBuilds = [];
+
+    public static TheoryData<int> Tickets => [.. Enumerable.Range(1, Verdict.Tickets.Length)];
+
+    public static TheoryData<int, string> Right => [.. RightFixes.All.Select(fix => (fix.Ticket, fix.Name))];
+
+    public static TheoryData<int, string> Wrong => [.. WrongFixes.All.Select(fix => (fix.Ticket, fix.Name))];
+
+    [Theory]
+    [MemberData(nameof(Tickets))]
+    public async Task BrokenShop_FailsWithTheTicketsSymptom_AndTellsTheSameStoryTwice(int ticket)
+    {
+        var verdict = await Verdict.OfAsync(BrokenOn("Sqlite"), ticket);
+
+        verdict.Is(Outcome.Fails, Symptoms[ticket - 1]);
+        Assert.Equal(verdict, await Verdict.OfAsync(BrokenOn("Sqlite"), ticket));
+    }
+
+    [Theory]
+    [Trait("Runs", "InCi")]
+    [MemberData(nameof(Tickets))]
+    public async Task OnPostgres_TheBrokenShopFailsAndTheRepairedOnePasses(int ticket)
+    {
+        LabServers.Require();
+
+        (await Verdict.OfAsync(BrokenOn("Postgres"), ticket)).Is(Outcome.Fails, Symptoms[ticket - 1]);
+        (await Verdict.OfAsync(ShopBuild.Current with { Database = "Postgres" }, ticket)).Is(Outcome.Passes);
+    }
+
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public async Task OnPostgres_TheHappyPathPasses()
+    {
+        LabServers.Require();
+
+        (await Verdict.OfAsync(ShopBuild.Current with { Database = "Postgres" }, typeof(Incidents.HappyPath))).Is(Outcome.Passes);
+    }
+
+    [Theory]
+    [Trait("Runs", "InFull")]
+    [MemberData(nameof(Tickets))]
+    public async Task RestoringOneBug_FailsItsTicket(int ticket) =>
+        (await Verdict.OfAsync(WithBug(ticket).Build("Sqlite"), ticket)).Is(Outcome.Fails, Symptoms[ticket - 1]);
+
+    [Theory]
+    [Trait("Runs", "InFull")]
+    [MemberData(nameof(Right))]
+    public async Task RightFix_OnItsOwn_Passes(int ticket, string name)
+    {
+        var build = RightFixes.All.Single(fix => (fix.Ticket, fix.Name) == (ticket, name)).Make().Build("Sqlite");
+
+        (await Verdict.OfAsync(build, ticket)).Is(Outcome.Passes);
+        (await Verdict.OfAsync(build, typeof(Incidents.HappyPath), "An_order")).Is(Outcome.Passes);
+    }
+
+    [Theory]
+    [Trait("Runs", "InFull")]
+    [MemberData(nameof(Wrong))]
+    public async Task WrongFix_Fails(int ticket, string name)
+    {
+        var (_, _, failure, make) = WrongFixes.All.Single(fix => (fix.Ticket, fix.Name) == (ticket, name));
+
+        (await Verdict.OfAsync(make().Build("Sqlite"), ticket)).Is(Outcome.Fails, failure);
+    }
+
+    [Theory]
+    [Trait("Runs", "InFull")]
+    [InlineData("serializable, retried with a clean context", Outcome.Undecided, Outcome.Passes)]
+    [InlineData("serializable, retried with a dirty context", Outcome.Undecided, Outcome.Fails)]
+    [InlineData("a transaction", Outcome.Fails, Outcome.Fails)]
+    [InlineData("a transaction that writes first", Outcome.Undecided, Outcome.Fails)]
+    [InlineData("unquoted SQL", Outcome.Undecided, Outcome.Fails)]
+    public async Task FixThatDependsOnTheDatabase_NeverPassesOnSqliteAlone(string name, Outcome onSqlite, Outcome onPostgres)
+    {
+        LabServers.Require();
+        var build = (name switch
+        {
+            "serializable, retried with a clean context" => RightFixes.WithSerializableRetry("db.ChangeTracker.Clear();"),
+            "serializable, retried with a dirty context" => RightFixes.WithSerializableRetry(""),
+            "a transaction" => WrongFixes.WithTransaction(),
+            "a transaction that writes first" => WithReadModifyWrite(),
+            _ => RightFixes.WithReservation("""
+                var isReserved = await db.Database.ExecuteSqlAsync($"UPDATE Products SET Stock = Stock - 1 WHERE Id = 1 AND Stock > 0") == 1;
+                """),
+        }).Build("Sqlite");
+
+        (await Verdict.OfAsync(build, 3)).Is(onSqlite);
+        (await Verdict.OfAsync(build with { Database = "Postgres" }, 3)).Is(onPostgres);
+    }
+
+    private static ShopBuild BrokenOn(string database) =>
+        BrokenBuilds.TryGetValue(database, out var build) ? build : BrokenBuilds[database] = Broken.Build(database);
+
+    private static Variant WithReadModifyWrite() => Repaired.Edit(
+        "Checkout.cs", "// One statement checks", "if (rows == 0)", $"{WrongFixes.ReadModifyWrite} if (!isReserved)");
+
+    private static Variant WithBug(int ticket) => ticket switch
+    {
+        1 => Repaired.Edit("PaymentClient.cs", """request.Headers.Add("Idempotency-Key", order.Id.ToString());""", ""),
+        2 => Repaired.Edit("PaymentClient.cs", "_ => OrderStatus.Pending", "_ => OrderStatus.Declined"),
+        3 => Repaired
+            .Edit("Checkout.cs", "// One statement checks", "if (rows == 0)", "if (false)")
+            .Edit("Checkout.cs", "TryReserveAsync(Order order)\n    {", $"TryReserveAsync(Order order) {{ {WrongFixes.ReadModifyWrite} if (!isReserved) return false;"),
+        4 => Repaired.Edit("Checkout.cs", "if (!await TryReserveAsync", "await payments.ChargeAsync(order); if (!await TryReserveAsync"),
+        5 => Repaired
+            .Edit("Checkout.cs", "PaymentClient payments)", "PaymentClient payments, MessageQueue queue)")
+            .Edit("Checkout.cs", "db.Outbox.Add(OutboxMessage.For(OrderPaid.From(order)));", $"{{ await transaction.CommitAsync(); {RightFixes.Publish} return; }}"),
+        6 => Repaired.Edit("Fulfillment.cs", "db.Inbox.Add(new InboxEntry(order.OrderId));", ""),
+        7 => Repaired.Edit("OrderConsumer.cs", "await OnFailureAsync(queue, message, error);", RightFixes.Abandon),
+        8 => Repaired.WithBroken("Bestsellers.cs"),
+        9 => Repaired.WithBroken("ProductCatalog.cs"),
+        10 => Repaired.WithBroken("RecommendationsClient.cs"),
+        11 => Repaired.WithBroken("OrderEndpoints.cs", "OrderHistory.cs"),
+        _ => Repaired.Edit("OrderConsumer.cs", """message.GetHeader("traceparent")""", "null"),
+    };
+}

@@ -1,0 +1,127 @@
+using static Shop.Tests.Proofs.RightFixes;
+using static Shop.Tests.Proofs.Variant;
+
+namespace Shop.Tests.Proofs;
+
+/// <summary>Tempting fixes that don't work, each with a phrase from the failure that it should get.</summary>
+internal static class WrongFixes
+{
+    public const string ReadModifyWrite = """
+        var product = await db.Products.SingleAsync(p => p.Id == order.ProductId);
+        var isReserved = product.Stock >= order.Quantity;
+        if (isReserved) product.Stock -= order.Quantity;
+        await db.SaveChangesAsync();
+        """;
+
+    public static (int Ticket, string Name, string Failure, Func<Variant> Make)[] All =>
+    [
+        (1, "a new key per attempt", "charged 2 times", () => Broken
+            .Edit("Program.cs", "services.AddWorkers();", """
+                services.AddWorkers();
+                services.AddHttpClient<PaymentClient>().AddHttpMessageHandler(() => new NewKey());
+                """)
+            .Add("""
+                class NewKey : DelegatingHandler
+                {
+                    protected override Task<HttpResponseMessage> SendAsync(HttpRequestMessage request, CancellationToken token)
+                    {
+                        request.Headers.Remove("Idempotency-Key");
+                        request.Headers.Add("Idempotency-Key", Guid.NewGuid().ToString());
+                        return base.SendAsync(request, token);
+                    }
+                }
+                """)),
+        (1, "a new key per call", "charged 2 times", () => WithKey("Guid.NewGuid().ToString()")),
+        (1, "the customer and product as the key", "two separate orders", () => WithKey("order.Customer + order.ProductId")),
+        (1, "no retries", "charged 2 times", () => Broken.Edit("PaymentSetup.cs", StandardHandler, ";")),
+        (2, "assume that it was paid", "wasn't charged", () => WithOtherResponses("OrderStatus.Paid")),
+        (2, "every 4xx is a decline", "nobody tried it", () =>
+            WithOtherResponses("(int)response.StatusCode < 500 ? OrderStatus.Declined : OrderStatus.Pending")),
+        (2, "nothing is a decline", "didn't get a 402", () =>
+            Broken.Edit("PaymentClient.cs", "OrderStatus.Declined", "OrderStatus.Pending")),
+        (3, "an in-process lock", "sold 3", () => WithReservation($"await Gate.One.WaitAsync(); {ReadModifyWrite} Gate.One.Release();")
+            .Add("static class Gate { public static readonly SemaphoreSlim One = new(1); }")),
+        (3, "a transaction", "sold 3", WithTransaction),
+        (3, "a concurrency token, retried with a dirty context", "but it sold 2", () => WithTokenRetry("")),
+        (3, "an atomic decrement without a condition", "sold 3", () => Broken.Edit("Checkout.cs", "product.Stock -= order.Quantity;", """
+            await db.Products.Where(p => p.Id == product.Id).ExecuteUpdateAsync(s => s.SetProperty(p => p.Stock, p => p.Stock - 1));
+            """)),
+        (3, "a concurrency token after the charge", "charged for 3", () => Broken
+            .Edit("Product.cs", "public int Stock", "[System.ComponentModel.DataAnnotations.ConcurrencyCheck] public int Stock")),
+        (3, "never release a reservation", "Nothing was sold", () => Repaired.Edit("Checkout.cs", "await ReleaseStockAsync(order);", "{ }")),
+        (4, "refund in a catch block", "no record of her order", () => Broken
+            .Edit("PaymentClient.cs", "/// <summary>Charges", """
+                public Task RefundAsync(Order order) => http.PostAsync($"charges/{order.Id}/refund", null);
+                /// <summary>Charges
+                """)
+            .Edit("Checkout.cs", "await db.SaveChangesAsync();", """
+                try { await db.SaveChangesAsync(); } catch { await payments.RefundAsync(order); throw; }
+                """)),
+        (4, "record first and never finish", "still pending", () =>
+            Repaired.Edit("Workers.cs", "services.AddHostedService<PendingOrders>();", "")),
+        (4, "charge again without a key", "charged 2 times", () => RecordFirst(Broken, "payments.ChargeAsync")),
+        (4, "cancel whatever is pending", "status is Declined", () => RecordFirst(Broken, "Give.UpAsync")
+            .Add("static class Give { public static async Task<OrderStatus> UpAsync(Order order) => OrderStatus.Declined; }")),
+        (4, "finish without checking the status", "The stock should be", () =>
+            Repaired.Edit("Checkout.cs", " && o.Status == OrderStatus.Pending", "")),
+        (5, "publish before saving", "no paid order", () => Broken
+            .Edit("Checkout.cs", Publish, "{ }")
+            .Edit("Checkout.cs", "db.Orders.Add(order);", $"if (order.Status == OrderStatus.Paid) {Publish} db.Orders.Add(order);")),
+        (5, "retry the publish", "never heard of it", () =>
+            Broken.Edit("Checkout.cs", Publish, $"while (true) try {{ {Publish} break; }} catch {{ }}")),
+        (5, "delete from the outbox before publishing", "never heard of it", () => WithOutbox()
+            .Edit("Outbox.cs", "var headers =", "await db.Outbox.Where(m => m.Id == message.Id).ExecuteDeleteAsync(); var headers =")),
+        (6, "remember orders in memory", "She has 40", () => Broken
+            .Edit("Fulfillment.cs", AwardPoints, $"if (!Seen.Orders.GetOrCreateValue(warehouse.Key).Add(order.OrderId)) return; {AwardPoints}")
+            .Edit("WarehouseClient.cs", "WarehouseClient(HttpClient http)\n{", "WarehouseClient(HttpClient http, TimeProvider clock) { public object Key => clock;")
+            .Add("static class Seen { public static System.Runtime.CompilerServices.ConditionalWeakTable<object, HashSet<Guid>> Orders = []; }")),
+        (6, "check before inserting", "She has 40", WithLedgerCheck),
+        (6, "acknowledge before handling", "She has 0", () =>
+            Broken.Edit("OrderConsumer.cs", "var fulfillment =", "await queue.CompleteAsync(message); var fulfillment =")),
+        (6, "save the inbox row separately", "She has 0", () => WithInbox().Edit("Fulfillment.cs", AwardPoints, $$"""
+            try { await db.SaveChangesAsync(); } catch (DbUpdateException) { return; }
+            {{AwardPoints}}
+            """)),
+        (6, "let the duplicate key throw", "keeps coming back", () => WithInbox().Edit("Fulfillment.cs", "error.IsDuplicateKey()", "false")),
+        (7, "drop what fails", "can't find it", () => Broken.Edit("OrderConsumer.cs", Abandon, "await queue.CompleteAsync(message);")),
+        (7, "back off forever", "can't find it", () =>
+            Broken.Edit("OrderConsumer.cs", Abandon, "await queue.AbandonAsync(message, TimeSpan.FromMinutes(30));")),
+        (7, "five deliveries without backoff", "never shipped", () => Broken.Edit("OrderConsumer.cs", Abandon, $"""
+            if (message.Deliveries >= 5) await queue.DeadLetterAsync(message, error.Message); else {Abandon}
+            """)),
+        (8, "remove the cache", "10 times", () => Broken.Edit("Bestsellers.cs", "TimeSpan.FromMinutes(1)", "TimeSpan.FromTicks(1)")),
+        (8, "cache for an hour", "still doesn't show it", () => Broken.WithRepaired("Bestsellers.cs")
+            .Edit("Bestsellers.cs", "        Expiration = ", "LocalCacheExpiration = TimeSpan.FromMinutes(1)", """
+                Expiration = TimeSpan.FromHours(1), LocalCacheExpiration = TimeSpan.FromHours(1)
+                """)),
+        (9, "remove the cache", "too busy", () =>
+            Broken.Edit("ProductCatalog.cs", "cache.GetOrCreateAsync(", "cancellationToken);", "LoadAsync(id, cancellationToken);")),
+        (9, "write the new price to the cache", "20 EUR", () => Broken.Edit("ProductCatalog.cs", Invalidate, """
+            await cache.SetAsync($"product:{id}", await LoadAsync(id, default), OneMinute);
+            """)),
+        (9, "remove by tag", "20 EUR", () => Broken
+            .Edit("ProductCatalog.cs", "OneMinute, cancellationToken:", "OneMinute, [\"prices\"], cancellationToken:")
+            .Edit("ProductCatalog.cs", Invalidate, "await cache.RemoveByTagAsync(\"prices\");")),
+        (9, "change the key before the commit", "20 EUR", () => Broken.WithRepaired("ProductCatalog.cs")
+            .Edit("ProductCatalog.cs", "_versions.AddOrUpdate(id, 1, (_, version) => version + 1);", "")
+            .Edit("ProductCatalog.cs", "var rows =", "_versions.AddOrUpdate(id, 1, (_, version) => version + 1); var rows =")),
+        (10, "a fallback without a timeout", "still waiting", () => Broken.WithRepaired("RecommendationsClient.cs")
+            .Edit("RecommendationsClient.cs", "FromMilliseconds(500)", "FromSeconds(30)")),
+        (10, "catch only HttpRequestException", "can't see", () => Broken.WithRepaired("RecommendationsClient.cs")
+            .Edit("RecommendationsClient.cs", "catch (Exception", "catch (HttpRequestException")),
+        (10, "a timeout that healthy calls miss", "recommends nothing", () => Broken.WithRepaired("RecommendationsClient.cs")
+            .Edit("RecommendationsClient.cs", "FromMilliseconds(500)", "FromMilliseconds(100)")),
+        (11, "always read the primary", "queried the primary", () => Broken.Edit("OrderHistory.cs", "ReplicaDb", "ShopDb")),
+        (11, "the primary for five seconds after an order", "doesn't show that", () => WithStickyPrimary("TimeSpan.FromSeconds(5)")),
+        (11, "the primary if the list is empty", "doesn't show that", () => Broken.WithRepaired("OrderEndpoints.cs", "OrderHistory.cs")
+            .Edit("OrderHistory.cs", "return hasCaughtUp", "return orders.Count > 0")),
+        (12, "capture the trace in the relay", "different trace", () =>
+            Repaired.Edit("Outbox.cs", "= message.TraceParent", "= Activity.Current?.Id")),
+    ];
+
+    public static Variant WithTransaction() => WithReservation($"""
+        await using var transaction = await db.Database.BeginTransactionAsync();
+        {ReadModifyWrite}
+        await transaction.CommitAsync();
+        """);
+}
