@@ -1,40 +1,42 @@
 namespace Chapters.Tests.Advice;
 
-/// <summary>Chapter 12's EF Core inbox listing debits each order once on PostgreSQL.</summary>
+/// <summary>What chapter 12 says about the shop's inbox excerpts holds on PostgreSQL.</summary>
 [Trait("Runs", "InFull")]
 public sealed class EfCoreInboxTests(PostgresServerSession lab) : IClassFixture<PostgresServerSession>
 {
-    // The consumer acknowledges a message if its handler returns, and leaves it to be dead-lettered if it throws.
-    private const string Bank = """
+    private const string Model = """
         using Microsoft.EntityFrameworkCore;
 
-        class InboxEntry { [System.ComponentModel.DataAnnotations.Key] public string Key { get; set; } = ""; }
+        record OrderPaid(string OrderId, int Points);
 
-        class Debit { public int Id { get; set; } public decimal Euros { get; set; } }
+        record InboxEntry([property: System.ComponentModel.DataAnnotations.Key] string OrderId);
 
-        class BankContext(NpgsqlDataSource database) : DbContext
+        class PointsEntry
+        {
+            public int Id { get; set; }
+            public int Points { get; set; }
+            public static PointsEntry For(OrderPaid order) => new() { Points = order.Points };
+        }
+
+        class ShopDb(NpgsqlDataSource database) : DbContext
         {
             public DbSet<InboxEntry> Inbox => Set<InboxEntry>();
-            public DbSet<Debit> Debits => Set<Debit>();
+            public DbSet<PointsEntry> Points => Set<PointsEntry>();
             protected override void OnConfiguring(DbContextOptionsBuilder options) => options.UseNpgsql(database);
         }
 
-        class BankFactory(NpgsqlDataSource database) : IDbContextFactory<BankContext>
-        {
-            public BankContext CreateDbContext() => new(database);
-        }
-
-        var bank = new BankContext(database);
-        await bank.Database.ExecuteSqlRawAsync("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
-        await bank.Database.EnsureCreatedAsync();
+        var shop = new ShopDb(database);
+        await shop.Database.ExecuteSqlRawAsync("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+        await shop.Database.EnsureCreatedAsync();
         """;
 
+    // The consumer acknowledges a message if its handler returns, and leaves it to be redelivered if it throws.
     private const string Consumer = """
-        async Task<string> Deliver(string key, decimal euros)
+        async Task<string> DeliverWith(ShopDb db, string orderId, int points)
         {
             try
             {
-                await DebitOnceAsync(new BankFactory(database), key, euros);
+                await HandleAsync(db, new OrderPaid(orderId, points));
                 return "ack";
             }
             catch (DbUpdateException)
@@ -43,49 +45,48 @@ public sealed class EfCoreInboxTests(PostgresServerSession lab) : IClassFixture<
             }
         }
 
+        async Task<string> Deliver(string orderId, int points)
+        {
+            await using var db = new ShopDb(database);
+            return await DeliverWith(db, orderId, points);
+        }
+
         string Report(params IEnumerable<string> results) =>
-            $"{string.Join(' ', results)}; debited {bank.Debits.Sum(debit => debit.Euros):F0}";
+            $"{string.Join(' ', results)}; awarded {shop.Points.Sum(entry => entry.Points)}";
         """;
 
-    private static readonly string Listing = ReaderSession.ListingOf("12-messages.ipynb", "together-why");
-
     [Fact]
-    public async Task DebitOnce_DuplicateThenNewOrder_AcknowledgesAllAndDebitsEachOrderOnce() => Assert.Equal(
-        "ack ack ack; debited 25",
-        await ConsumeAsync(Listing, """
-            Report(await Deliver("a", 20), await Deliver("a", 20), await Deliver("b", 5))
-            """));
-
-    [Fact]
-    public async Task DebitOnce_ConcurrentDuplicates_AcknowledgesAllAndDebitsOnce() => Assert.Equal(
-        "ack; debited 20",
-        await ConsumeAsync(Listing, """
+    public async Task Handle_ConcurrentDuplicates_AcknowledgesAllAndAwardsOnce() => Assert.Equal(
+        "ack; awarded 20",
+        await ConsumeAsync("""
             Report((await Task.WhenAll(Enumerable.Range(0, 20).Select(_ => Deliver("a", 20)))).Distinct())
             """));
 
     [Fact]
-    public async Task DebitOnce_AnotherUniqueViolation_FailsAndLeavesTheKeyUnused() => Assert.Equal(
-        "ack error ack; debited 25",
-        await ConsumeAsync(Listing, """
-            await bank.Database.ExecuteSqlRawAsync("CREATE UNIQUE INDEX ON \"Debits\" (\"Euros\")");
+    public async Task Handle_AnotherUniqueViolation_FailsAndLeavesTheKeyUnused() => Assert.Equal(
+        "ack error ack; awarded 25",
+        await ConsumeAsync("""
+            await shop.Database.ExecuteSqlRawAsync("CREATE UNIQUE INDEX ON \"Points\" (\"Points\")");
             Report(await Deliver("a", 20), await Deliver("b", 20), await Deliver("b", 5))
             """));
 
     [Fact]
-    public async Task DebitOnce_WithASharedContext_AcknowledgesTheNextOrderWithoutADebit()
-    {
-        var shared = Listing.Replace(
-            "await using var db = await factory.CreateDbContextAsync();", "var db = bank;", StringComparison.Ordinal);
-
-        var result = await ConsumeAsync(shared, """
+    public async Task Handle_WithASharedContext_AcknowledgesTheNextOrderWithoutItsPoints() => Assert.Equal(
+        "ack ack; awarded 20",
+        await ConsumeAsync("""
             await Deliver("a", 20);
-            bank.ChangeTracker.Clear(); // The consumer restarts before it acknowledges.
-            Report(await Deliver("a", 20), await Deliver("b", 5))
-            """);
+            Report(await DeliverWith(shop, "a", 20), await DeliverWith(shop, "b", 5))
+            """));
 
-        Assert.Equal("ack ack; debited 20", result);
+    private Task<string?> ConsumeAsync(string deliveries)
+    {
+        var listings = ReaderSession.ListingsOf("12-messages.ipynb", "together-why");
+        var handler = $$"""
+            async Task HandleAsync(ShopDb db, OrderPaid order)
+            {
+                {{listings[0]}}
+            }
+            """;
+        return lab.RunOnPostgresAsync(Model, listings[1] + handler, Consumer, deliveries);
     }
-
-    private Task<string?> ConsumeAsync(string handler, string deliveries) =>
-        lab.RunOnPostgresAsync(Bank, handler, Consumer, deliveries);
 }

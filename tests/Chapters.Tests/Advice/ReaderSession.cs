@@ -13,12 +13,11 @@ public abstract class ReaderSession(string notebook) : IAsyncLifetime
         NotebookDocument.Load(Book.PathOf(notebook)).Cells.Single(cell => cell.Id == cellId).Source;
 
     /// <summary>Gets the only fenced code block of a Markdown cell.</summary>
-    public static string ListingOf(string notebook, string cellId)
-    {
-        var parts = SourceOf(notebook, cellId).Split("```");
-        Assert.Equal(3, parts.Length);
-        return parts[1].Split('\n', 2)[1];
-    }
+    public static string ListingOf(string notebook, string cellId) => Assert.Single(ListingsOf(notebook, cellId));
+
+    /// <summary>Gets the fenced code blocks of a Markdown cell.</summary>
+    public static IReadOnlyList<string> ListingsOf(string notebook, string cellId) =>
+        [.. SourceOf(notebook, cellId).Split("```").Where((_, index) => index % 2 == 1).Select(block => block.Split('\n', 2)[1])];
 
     public string Source(string cellId) => SourceOf(notebook, cellId);
 
