@@ -45,7 +45,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [libraries, notebooks, book, browser, labs, compatibility, packages, dotnet11]
+        part: [libraries, notebooks, book, browser, labs, compatibility, packages, shop, dotnet11]
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:

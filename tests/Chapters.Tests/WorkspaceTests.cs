@@ -1,4 +1,5 @@
 using System.Text;
+using System.Xml.Linq;
 using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Workspaces;
@@ -63,6 +64,18 @@ public sealed class WorkspaceTests
     {
         Assert.Contains("src/Fundamentals.Exercises/Fallacies/BankTransfer.cs", Files.Keys);
         Assert.DoesNotContain(Files.Keys, name => Path.GetFileName(name) == "ChargeOnce.cs");
+    }
+
+    [Fact]
+    public void Shop_HasProjectsThatNeedNothingOutsideTheWorkspace()
+    {
+        var projects = Files.Keys.Where(name => name.EndsWith(".csproj", StringComparison.Ordinal)).ToList();
+        var items = projects.SelectMany(name => XElement.Parse(Encoding.UTF8.GetString(Files[name])).Descendants()).ToList();
+
+        Assert.Equal(["shop/Incidents/Incidents.csproj", "shop/Shop/Shop.csproj", "shop/StandIns/StandIns.csproj"], projects);
+        Assert.All(items.Where(item => item.Name == "PackageReference"), item => Assert.NotNull(item.Attribute("Version")));
+        Assert.All(items.Where(item => item.Name == "ProjectReference"), item =>
+            Assert.Contains($"shop/{item.Attribute("Include")!.Value["../".Length..]}", projects));
     }
 
     [Fact]

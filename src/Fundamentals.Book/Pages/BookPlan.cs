@@ -77,11 +77,10 @@ internal sealed record BookPlan(string OutputFolder, string? RepositoryRoot, Imm
     public bool IsEngineBuilding { get; init; }
 
     /// <summary>Gets the glossary's full path and its page in the book, or null if the repository has no glossary.</summary>
-    public (string Source, string File)? Glossary =>
-        RepositoryRoot is not null && Path.Combine(RepositoryRoot, "docs", "glossary.md") is var path && File.Exists(path)
-        && RepositoryFiles.Find(RepositoryRoot, path) is { } source
-            ? (source, SourcePageOf(source))
-            : null;
+    public (string Source, string File)? Glossary => Document("docs", "glossary.md");
+
+    /// <summary>Gets the same for the shop's introduction, which links to its tickets.</summary>
+    public (string Source, string File)? Shop => Document("src", "Shop", "README.md");
 
     /// <summary>Gets the chapters in reading order.</summary>
     public ImmutableArray<PlannedPage> Chapters => [.. Pages.Where(page => page.Role == PageRole.Chapter)];
@@ -119,4 +118,10 @@ internal sealed record BookPlan(string OutputFolder, string? RepositoryRoot, Imm
         var relative = Path.GetRelativePath(Path.GetDirectoryName(FullPath(fromFile))!, FullPath(toFile));
         return string.Join('/', relative.Split(Path.DirectorySeparatorChar).Select(Uri.EscapeDataString));
     }
+
+    private (string Source, string File)? Document(params string[] names) =>
+        RepositoryRoot is not null && Path.Combine([RepositoryRoot, .. names]) is var path && File.Exists(path)
+        && RepositoryFiles.Find(RepositoryRoot, path) is { } source
+            ? (source, SourcePageOf(source))
+            : null;
 }

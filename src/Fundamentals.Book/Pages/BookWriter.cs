@@ -43,10 +43,9 @@ internal sealed class BookWriter(BookPlan plan, RenderCache cache) : IDisposable
         return rendered.Problems;
     }
 
-    /// <summary>Writes the glossary, which every page's header links to.</summary>
-    public Task WriteGlossaryAsync() => plan.Glossary is var (source, file)
-        ? WriteSourcesAsync(new Dictionary<string, string> { [source] = file })
-        : Task.CompletedTask;
+    /// <summary>Writes the glossary and the shop's pages, which the header and the front page link to.</summary>
+    public Task WriteDocumentsAsync() =>
+        WriteSourcesAsync(new[] { plan.Glossary, plan.Shop }.OfType<(string, string)>().ToDictionary());
 
     /// <summary>Writes the API reference for the libraries in the repository.</summary>
     public void WriteApiReference()

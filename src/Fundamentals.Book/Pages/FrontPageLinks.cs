@@ -1,12 +1,13 @@
 namespace Fundamentals.Book.Pages;
 
-/// <summary>The sections of the front page that follow the chapters: labs and reference pages.</summary>
+/// <summary>The sections of the front page that follow the chapters: the shop, labs and reference pages.</summary>
 /// <param name="plan">The book.</param>
 /// <param name="summaries">What to say about each page.</param>
 internal sealed class FrontPageLinks(BookPlan plan, IReadOnlyDictionary<PlannedPage, ChapterSummary> summaries)
 {
     public string Render() =>
-        Section(
+        Section("Practice", "Use what you've learned on a real ASP.NET Core service, on your own machine.", Shop())
+        + Section(
             "Labs", "The same failures on real servers. Read a saved run here, or run a lab on your machine.", Labs())
         + Section("Reference", introduction: null, References());
 
@@ -25,6 +26,9 @@ internal sealed class FrontPageLinks(BookPlan plan, IReadOnlyDictionary<PlannedP
 
             """;
     }
+
+    private IEnumerable<string> Shop() =>
+        plan.Shop is { } shop ? [Item(shop.File, "Fix the shop", "Support tickets with failing tests")] : [];
 
     private IEnumerable<string> Labs() =>
         plan.Labs.Select(lab => Item(lab.File, lab.Title, IndexPage.Times(summaries[lab])));

@@ -4,7 +4,7 @@ namespace Fundamentals.Book.Search;
 
 /// <summary>
 /// The text that the search dialog loads. It's read from the pages in the book's folder, so rebuilding one chapter
-/// keeps the others searchable. Solutions are left out, so that a search never gives one away.
+/// keeps the others searchable. Solutions and the shop's tickets are left out, so that a search gives no answer away.
 /// </summary>
 internal static class SearchIndex
 {
@@ -28,7 +28,8 @@ internal static class SearchIndex
     private static IEnumerable<string> PagesOf(BookPlan plan) =>
     [
         .. plan.Pages.Where(page => page.Role != PageRole.Solution).Select(page => plan.FullPath(page.File)),
-        .. FilesIn(plan.FullPath("source"), $"*{DocumentPage.Extension}.html"),
+        .. FilesIn(plan.FullPath("source"), $"*{DocumentPage.Extension}.html")
+            .Where(page => Path.GetFileName(Path.GetDirectoryName(page)) != "tickets"),
         .. plan.HasApiReference ? FilesIn(plan.FullPath(BookPlan.ApiFolder), "*.html") : [],
     ];
 

@@ -69,7 +69,7 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         cancellationToken.ThrowIfCancellationRequested();
         if (isWholeBook)
             await WriteLabsAndApiAsync(selection.Repository!, plan, writer, cancellationToken);
-        await writer.WriteGlossaryAsync();
+        await writer.WriteDocumentsAsync();
         await writer.WriteReleasesAsync();
         writer.WritePlayground();
         writer.WriteIndex(Summaries(plan, selection), failed);

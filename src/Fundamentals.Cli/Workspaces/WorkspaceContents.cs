@@ -26,17 +26,23 @@ internal static class WorkspaceContents
         ("src/Fundamentals.Integrations", "src/Fundamentals.Integrations", [".cs"]),
         ("src/Fundamentals.Labs", "src/Fundamentals.Labs", [".cs"]),
         ("src/Fundamentals.Kernel", "src/Fundamentals.Kernel", [".md"]),
+        ("src/Shop", "shop", [".cs", ".csproj", ".http", ".json", ".md"]),
         ("artifacts/bin/Fundamentals.Exercises", $"{Libraries}/course", LibraryExtensions),
         ("artifacts/bin/Fundamentals.Labs", $"{Libraries}/labs", LibraryExtensions),
     ];
 
-    private static readonly string[] SkippedFolders = ["Compatibility", "runtimes"];
+    private static readonly string[] SkippedNames = ["Compatibility", "runtimes", "Shop.Repaired.csproj"];
 
     private static readonly (string Resource, string Name)[] Templates =
     [
         ("workspace-readme.txt", "README.md"),
         ("workspace-settings.json", ".vscode/settings.json"),
         ("workspace-extensions.json", ".vscode/extensions.json"),
+        ("shop-build.xml", "shop/Directory.Build.props"),
+        ("shop-editorconfig.txt", "shop/.editorconfig"),
+        ("shop-gitignore.txt", "shop/.gitignore"),
+        ("shop-global.json", "shop/global.json"),
+        ("shop-solution.xml", "shop/Shop.slnx"),
     ];
 
     /// <summary>Prepares every file of a workspace.</summary>
@@ -50,7 +56,7 @@ internal static class WorkspaceContents
         [
             .. NativeLibraries().Select(path =>
                 new WorkspaceFile($"{Libraries}/course/{Path.GetFileName(path)}", File.ReadAllBytes(path))),
-            .. names.Select(file => new WorkspaceFile(file.Value, Convert(file.Key, links))),
+            .. names.Select(file => new WorkspaceFile(file.Value, Convert(file.Key, links, course))),
             .. Templates.Select(template =>
                 new WorkspaceFile(template.Name, ReadResource(template.Resource))),
             new($"{Libraries}/.gitignore", "*\n"u8.ToArray()),
@@ -79,7 +85,7 @@ internal static class WorkspaceContents
         return from path in Directory.Exists(source) ? Directory.GetFiles(source, "*", SearchOption.AllDirectories) : []
                let parts = Path.GetRelativePath(source, path).Split(Path.DirectorySeparatorChar)
                where folder.Extensions.Contains(Path.GetExtension(path))
-               where !parts.Any(part => part.StartsWith('.') || SkippedFolders.Contains(part))
+               where !parts.Any(part => part.StartsWith('.') || SkippedNames.Contains(part))
                select (path, $"{folder.To}/{string.Join('/', parts)}".TrimStart('/'));
     }
 
@@ -89,11 +95,12 @@ internal static class WorkspaceContents
         .Where(folder => Path.GetFileName(Path.TrimEndingDirectorySeparator(folder)) == "native")
         .SelectMany(folder => Directory.GetFiles(folder, "*sqlite*"));
 
-    private static byte[] Convert(string path, WorkspaceLinks links) => Path.GetExtension(path) switch
+    private static byte[] Convert(string path, WorkspaceLinks links, Repository course) => Path.GetExtension(path) switch
     {
         ".ipynb" => Encoding.UTF8.GetBytes(LearnerNotebook.From(Load(path), links).ToJson()),
         ".md" => Encoding.UTF8.GetBytes(links.RewriteMarkdown(InputFile.ReadText(path), path)),
         ".csx" => Encoding.UTF8.GetBytes(links.RewriteReferences(InputFile.ReadText(path), path)),
+        ".csproj" => ShopProjects.Convert(path, course),
         _ => File.ReadAllBytes(path),
     };
 

@@ -43,7 +43,8 @@ public sealed partial class ArchitectureTests
         Assert.Contains($"```csharp\n{code}```", File.ReadAllText(Path.Combine(Book.Root, "docs", document)));
     }
 
-    private static string ShortName(string project) => Path.GetFileNameWithoutExtension(project.Replace('\\', '/')).Replace("Fundamentals.", "");
+    private static string ShortName(string project) => Path.GetFileNameWithoutExtension(project.Replace('\\', '/'))
+        .Replace("Fundamentals.", "").Replace("Shop.", "");
 
     [GeneratedRegex("^ +[A-Z][A-Za-z]+ --> [A-Z][A-Za-z]+$", RegexOptions.Multiline, 1000)]
     private static partial Regex Arrow();

@@ -60,7 +60,7 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
     public async Task SavedDiagrams_ShowAtFullSize_WithAltText_InJupyterLabsTheme(bool isTrusted, string theme)
     {
         var jupyterLab = RequireJupyterLab();
-        var notebook = _folder.Write("mine/diagrams.ipynb", await RunDiagramCellsAsync());
+        var notebook = _folder.Write("mine/diagrams.ipynb", await RunDiagramCellsAsync(remark: $"{isTrusted} {theme}"));
         var jupyterTrust = Path.Combine(Path.GetDirectoryName(jupyterLab)!, "jupyter-trust");
         if (isTrusted)
             await tool.SucceedAsync(jupyterTrust, _folder.Path, notebook);
@@ -105,13 +105,14 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
         return jupyterLab;
     }
 
-    // The first challenge starts with a node that fails its check.
-    private static async Task<string> RunDiagramCellsAsync()
+    // The first challenge starts with a node that fails its check. Jupyter trusts a notebook by its content, so each
+    // test needs its own remark.
+    private static async Task<string> RunDiagramCellsAsync(string remark)
     {
         var challenge = NotebookDocument.Load(Book.PathOf("challenges/1-unique-ids.ipynb"));
         var cells = challenge.Cells.Where(cell => cell.Id is "setup" or "naive-node" or "naive-check").ToList();
         var diagram = challenge.Cells.Single(cell => cell.Id == "birthday")
-            .WithSource("""new SystemDiagram("Ann & Bob").Service("shop", at: (0, 0)).Draw()""");
+            .WithSource($"""new SystemDiagram("Ann & Bob").Service("shop", at: (0, 0)).Draw() // {remark}""");
         var run = await NotebookRunner.RunAsync(
             challenge.WithCells([.. cells, diagram]), new(), TestContext.Current.CancellationToken);
         Assert.Null(run.Failure);

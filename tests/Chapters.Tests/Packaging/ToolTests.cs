@@ -49,6 +49,32 @@ public sealed class ToolTests(InstalledTool tool) : IDisposable
     }
 
     [Fact]
+    public async Task Init_WritesAShop_ThatRunsAndFailsItsTicketsUntilItIsRepaired()
+    {
+        await tool.RunAsync(_folder.Path, "init", "my course");
+        var (shop, port) = (_folder["my course/shop"], Ports.Free());
+
+        using (var tests = new ProgramRun("dotnet", ["test", "--filter-class", "*HappyPath", "*Ticket01"], shop))
+        {
+            var (exitCode, output, _) = await tests.EndAsync();
+            Assert.True(exitCode == 2 && output.Contains("charged 2 times") && output.Contains("failed: 2"), output);
+        }
+
+        using (var server = new ProgramRun("dotnet", ["run", "--project", "Shop", "--urls", $"http://127.0.0.1:{port}"], shop))
+        {
+            await server.SaysAsync("Now listening");
+            using var http = new HttpClient(new SocketsHttpHandler { UseProxy = false });
+            Assert.Contains("Solaris", await http.GetStringAsync($"http://127.0.0.1:{port}/products/1"));
+        }
+
+        var repairs = Path.Combine(shop, "Repaired");
+        foreach (var file in Directory.GetFiles(repairs, "*", SearchOption.AllDirectories))
+            File.Copy(file, Path.Combine(shop, "Shop", Path.GetRelativePath(repairs, file)), overwrite: true);
+        await tool.RunAsync(_folder["my course"], "init");
+        await tool.SucceedAsync("dotnet", shop, "test", "-e", "Database=Postgres", "--fail-skips", "on");
+    }
+
+    [Fact]
     public async Task Check_DecidesAHistory()
     {
         _folder.Write("history.edn", """

@@ -25,6 +25,9 @@ public sealed class StockServiceTests
             new("visitor", () => ReadStockAsync(visitor)),
         ];
 
+        // A first request can be slow enough to span the whole partition.
+        await Task.WhenAll(ReadStockAsync(buyer), ReadStockAsync(visitor));
+
         var run = await LabRecording.RecordAsync(lab, 4.Seconds, clients, async () =>
         {
             await Task.Delay(1.Seconds);

@@ -52,7 +52,7 @@ internal sealed class PostgresDatabase : ITestDatabase
         {
             var active = _connections.Keys.Where(IsActive).Select(connection => connection.ProcessID).ToList();
             return active.Count > 0 && Query(_monitor, $"""
-                SELECT bool_and(pg_blocking_pids(pid) <> '{"{}"}') AND NOT bool_and(pg_blocking_pids(pid) <@ pids)
+                SELECT bool_and(pg_blocking_pids(pid) <> ARRAY[]::int[]) AND NOT bool_and(pg_blocking_pids(pid) <@ pids)
                 FROM (SELECT ARRAY[{string.Join(',', active)}] AS pids) AS active, unnest(pids) AS pid
                 """) is false;
         }

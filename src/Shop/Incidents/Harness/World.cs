@@ -82,10 +82,15 @@ internal sealed class World : IDisposable
         servers.ForEach(server => server.Kill());
         Steps.Resume();
 
-        // Polly waits for unfinished calls before it lets go, and it waits on the fake clock.
-        var stopped = Scheduler.Start("", () => Task.WhenAll(servers.Select(server => server.DisposeAsync().AsTask())));
-        while (!stopped.Wait(0))
-            Scheduler.Leap(TimeSpan.FromMinutes(1));
+        // Polly blocks a thread until its unfinished calls have timed out on the fake clock.
+        var stopped = Task.Run(() => Task.WhenAll(servers.Select(server => server.DisposeAsync().AsTask())));
+        while (!stopped.Wait(1))
+        {
+            if (Scheduler.Clock.TakeNext(DateTimeOffset.MaxValue) is { } timer)
+                _ = Task.Run(timer);
+        }
+
+        Scheduler.RunUntilIdle();
         Database.Dispose();
     }
 

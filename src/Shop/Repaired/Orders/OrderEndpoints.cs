@@ -9,8 +9,8 @@ public static class OrderEndpoints
         app.MapPost("/orders", PlaceOrderAsync);
         app.MapGet("/orders/{id:guid}", async (Guid id, ShopDb db) =>
             await db.Orders.FindAsync(id) is { } order ? Results.Ok(order) : Results.NotFound());
-        app.MapGet("/customers/{name}/orders", (string name, OrderHistory orders, HttpRequest http) =>
-            orders.ListAsync(name, lastOrder: http.Cookies["last-order"]));
+        app.MapGet("/customers/{name}/orders", (string name, OrderHistory page, HttpRequest http) =>
+            page.ListAsync(name, lastOrder: http.Cookies["last-order"]));
         app.MapGet("/customers/{name}/points", (string name, ShopDb db) =>
             db.Points.Where(entry => entry.Customer == name).SumAsync(entry => entry.Points));
     }

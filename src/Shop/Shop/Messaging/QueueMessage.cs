@@ -1,4 +1,4 @@
-using System.Text.Json;
+using System.Text.Json.Nodes;
 
 namespace Shop;
 
@@ -17,6 +17,5 @@ public sealed class QueueMessage
 
     public string? DeadLetterReason { get; set; }
 
-    public string? GetHeader(string name) =>
-        JsonSerializer.Deserialize<Dictionary<string, string?>>(HeadersJson)?.GetValueOrDefault(name);
+    public string? GetHeader(string name) => (string?)JsonNode.Parse(HeadersJson)?[name];
 }

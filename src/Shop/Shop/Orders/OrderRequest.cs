@@ -12,7 +12,7 @@ public sealed record OrderRequest(
     [Required, RegularExpression(@"[^\x00]{1,200}")] string Address,
     [Required, RegularExpression(@"[\w-]{1,40}")] string Card)
 {
-    /// <summary>Builds a pending order at today's price, or null if the product is unknown.</summary>
+    /// <summary>Builds a pending order at today's price, or null for an unknown product.</summary>
     public async Task<Order?> ToOrderAsync(ShopDb db, TimeProvider clock)
     {
         var product = await db.Products.AsNoTracking().SingleOrDefaultAsync(p => p.Id == ProductId);

@@ -14,6 +14,7 @@ public sealed class WarehouseClient(HttpClient http)
 public static class WarehouseSetup
 {
     public static void AddWarehouseClient(this IServiceCollection services) => services
-        .AddHttpClient<WarehouseClient>(http => http.BaseAddress = new("https://warehouse.example/"))
+        .AddHttpClient<WarehouseClient>(
+            http => http.BaseAddress = new("https://warehouse.example/"))
         .AddStandardResilienceHandler();
 }

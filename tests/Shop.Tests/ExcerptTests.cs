@@ -1,0 +1,60 @@
+using System.Text.Json.Nodes;
+using Shop.Tests.Proofs;
+
+namespace Shop.Tests;
+
+/// <summary>The C# listings in the chapters' text and in the tickets are the code that the incidents test.</summary>
+public sealed class ExcerptTests
+{
+    // EfCoreConcurrencyTests runs this listing, because the shop has no concurrency token.
+    private static readonly (string Notebook, string Cell) TestedElsewhere = ("16-transactions.ipynb", "occ-text");
+
+    [Fact]
+    public void Listings_InChapters_AreExcerpts() => AssertAllAreExcerpts(
+        from path in Directory.GetFiles(Variant.PathOf("../../notebooks"), "*.ipynb")
+        from cell in JsonNode.Parse(File.ReadAllText(path))!["cells"]!.AsArray()
+        where (string?)cell["cell_type"] == "markdown" && (Path.GetFileName(path), (string?)cell["id"]) != TestedElsewhere
+        select (path, string.Concat(cell["source"]!.AsArray())));
+
+    [Fact]
+    public void Listings_InTickets_AreExcerpts() => AssertAllAreExcerpts(
+        Directory.GetFiles(Variant.PathOf("tickets")).Select(path => (path, File.ReadAllText(path))));
+
+    [Theory]
+    [InlineData("  b\n\n c", true)]
+    [InlineData("a\n// ...\nd", true)]
+    [InlineData("a\nc", false)]
+    [InlineData("d\n// ...\na", false)]
+    [InlineData("a\nb;", false)]
+    public void IsExcerpt_IgnoresOnlySpacingAndMarkedGaps(string listing, bool expected) =>
+        Assert.Equal(expected, IsExcerpt(listing, "a\nb\nc\nd"));
+
+    private static void AssertAllAreExcerpts(IEnumerable<(string Path, string Markdown)> texts)
+    {
+        var listings = texts
+            .SelectMany(text => text.Markdown.Split("```csharp").Skip(1).Select(rest => (text.Path, Code: rest.Split("```")[0])))
+            .ToList();
+
+        Assert.NotEmpty(listings);
+        Assert.All(listings, listing => Assert.True(
+            Variant.Repaired.Files.Values.Any(source => IsExcerpt(listing.Code, source)),
+            $"This listing in {listing.Path} isn't in the repaired shop: {listing.Code}"));
+    }
+
+    private static bool IsExcerpt(string listing, string source)
+    {
+        var rest = LinesOf(source).AsSpan();
+        foreach (var part in listing.Split("// ...").Select(LinesOf))
+        {
+            var index = rest.IndexOf(part);
+            if (index < 0)
+                return false;
+            rest = rest[(index + part.Length)..];
+        }
+
+        return true;
+    }
+
+    private static string[] LinesOf(string code) =>
+        code.Split('\n', StringSplitOptions.TrimEntries | StringSplitOptions.RemoveEmptyEntries);
+}
