@@ -19,9 +19,9 @@ public sealed class Ticket09
         ann.Await(view);
         maya.Await(change);
 
+        RequireNewPrice(world, maya.Get(Page));
         if (earlyView is not null)
             RequireNewPrice(world, maya.Await(earlyView));
-        RequireNewPrice(world, maya.Get(Page));
     });
 
     [Fact]

@@ -85,6 +85,7 @@ internal sealed class Customer(World world, string name)
 
         using var received = await server.Client.SendAsync(request);
         var response = server.HasCrashed ? new(0, null) : await ReadAsync(received);
+        await world.Scheduler.WaitForTurnAsync(name);
         Note($"{name} gets {response}".TrimEnd('.') + '.');
         return response;
     }

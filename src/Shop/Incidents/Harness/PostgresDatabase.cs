@@ -1,26 +1,20 @@
 using System.Collections.Concurrent;
 using System.Data;
 using System.Data.Common;
-using Fundamentals.Labs;
 using Npgsql;
 
 namespace Incidents.Harness;
 
-/// <summary>A real PostgreSQL primary and standby, which the lab kit starts once for all scenarios.</summary>
+/// <summary>An empty schema on a real PostgreSQL primary and standby.</summary>
 internal sealed class PostgresDatabase : ITestDatabase
 {
-    private static readonly Lazy<(string Primary, string Standby)> Servers = new(() => StartAsync().GetAwaiter().GetResult());
-
-    // The servers stop when this process ends, but only as long as the lab hasn't been collected.
-    private static readonly Lab Lab = new();
-
     private readonly ConcurrentDictionary<NpgsqlConnection, bool> _connections = [];
     private readonly NpgsqlConnection _monitor;
 
     public PostgresDatabase(bool hasSeparateReplica)
     {
-        Primary = Servers.Value.Primary;
-        Replica = hasSeparateReplica ? Servers.Value.Standby : Primary;
+        Primary = PostgresServers.ConnectionStrings.Primary;
+        Replica = hasSeparateReplica ? PostgresServers.ConnectionStrings.Standby : Primary;
         _monitor = Open(Primary);
         Query(_monitor, "DROP SCHEMA public CASCADE; CREATE SCHEMA public");
     }
@@ -65,23 +59,6 @@ internal sealed class PostgresDatabase : ITestDatabase
 
     public void Dispose() => _monitor.Dispose();
 
-    private static async Task<(string, string)> StartAsync()
-    {
-        var pair = await PostgresPair.StartAsync(Lab);
-        await using var example = pair.Connect("shop", pair.Primary.Name);
-        return (At(pair.Primary), At(pair.Standby));
-
-        // Without the lab's proxies, and without real timeouts, because a test may hold a lock for a long time.
-        string At(LabServer server) => new NpgsqlConnectionStringBuilder(example.ConnectionString)
-        {
-            Port = server.Port,
-            Timeout = 0,
-            CommandTimeout = 0,
-            SslMode = SslMode.Disable,
-            GssEncryptionMode = GssEncryptionMode.Disable,
-        }.ToString();
-    }
-
     // The standby listens on its port a moment before it accepts queries.
     private static NpgsqlConnection Open(string connectionString)
     {
@@ -111,5 +88,6 @@ internal sealed class PostgresDatabase : ITestDatabase
     }
 
     private static bool IsActive(NpgsqlConnection connection) =>
-        (connection.FullState & (ConnectionState.Connecting | ConnectionState.Executing)) != 0;
+        connection.FullState is var state
+        && (state.HasFlag(ConnectionState.Connecting) || state.HasFlag(ConnectionState.Executing));
 }

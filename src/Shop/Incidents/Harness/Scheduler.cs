@@ -12,6 +12,7 @@ internal sealed class Scheduler(ITestDatabase database)
     private static readonly AsyncLocal<string?> FlowingActor = new();
 
     private readonly List<Task> _blockingWaits = [];
+    private readonly List<(string Actor, TaskCompletionSource Turn)> _ready = [];
     private string _turnActor = "";
 
     public FakeClock Clock { get; } = new();
@@ -65,6 +66,17 @@ internal sealed class Scheduler(ITestDatabase database)
         RunFor(TimeSpan.Zero);
     }
 
+    /// <summary>One event can wake several requests. This makes the others wait for turns of their own.</summary>
+    public Task WaitForTurnAsync(string actor)
+    {
+        if (actor == _turnActor)
+            return Task.CompletedTask;
+        var turn = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        lock (_ready)
+            _ready.Add((actor, turn));
+        return turn.Task;
+    }
+
     /// <summary>Blocks the calling thread without counting it as busy, for EF Core's synchronous methods.</summary>
     public void Block(Task task)
     {
@@ -77,7 +89,7 @@ internal sealed class Scheduler(ITestDatabase database)
     {
         var started = Stopwatch.GetTimestamp();
         var spinner = default(SpinWait);
-        while (!IsIdle() || database.WakeWaitingWriter())
+        while (!IsIdle() || WakeNextRequest() || database.WakeWaitingWriter())
         {
             spinner.SpinOnce(sleep1Threshold: 200);
             if (Stopwatch.GetElapsedTime(started) > HangLimit && !Debugger.IsAttached)
@@ -89,6 +101,19 @@ internal sealed class Scheduler(ITestDatabase database)
     }
 
     private void BeginTurn(string actor) => (Turn, _turnActor) = (Turn + 1, actor);
+
+    private bool WakeNextRequest()
+    {
+        lock (_ready)
+        {
+            if (_ready.Count == 0)
+                return false;
+            var next = _ready.MinBy(request => request.Actor, StringComparer.Ordinal);
+            _ready.Remove(next);
+            BeginTurn(next.Actor);
+            return next.Turn.TrySetResult();
+        }
+    }
 
     // A query's response can arrive between the checks, so the pool must have done nothing in the meantime.
     private bool IsIdle()

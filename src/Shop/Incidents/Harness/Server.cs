@@ -56,13 +56,15 @@ internal sealed class Server : IAsyncDisposable
         _workers.AddRange(_workerFactories.Select(create => (IHostedService)create(_factory.Server.Services)));
         WorkerNames.UnionWith(_workers.Select(worker => worker.GetType().Name));
         foreach (var worker in _workers)
-            _world.Scheduler.Start(worker.GetType().Name, () => worker.StartAsync(CancellationToken.None));
+            _ = _world.Scheduler.Start(worker.GetType().Name, () => worker.StartAsync(CancellationToken.None));
     }
 
     public void Kill()
     {
         HasCrashed = true;
-        _world.Scheduler.Start("", () => Task.WhenAll(_workers.Select(w => w.StopAsync(new CancellationToken(true)))));
+        var noGracePeriod = new CancellationToken(canceled: true);
+        if (_workers.Count > 0)
+            _ = _world.Scheduler.Start("", () => Task.WhenAll(_workers.Select(w => w.StopAsync(noGracePeriod))));
         _workers.Clear();
     }
 
@@ -85,6 +87,7 @@ internal sealed class Server : IAsyncDisposable
         {
             var clock = _world.Scheduler.Clock;
             services.AddSingleton<TimeProvider>(clock);
+            services.AddSingleton<IHostLifetime, NoSignals>();
             services.Configure<MemoryCacheOptions>(options => options.Clock = new CacheClock(clock));
             services.PostConfigureAll<HttpStandardResilienceOptions>(options => options.Retry.Randomizer = () => 0.5);
             services.PostConfigureAll<HttpClientFactoryOptions>(options => options.HttpMessageHandlerBuilderActions
@@ -120,6 +123,14 @@ internal sealed class Server : IAsyncDisposable
         where TProgram : class
     {
         protected override void ConfigureWebHost(IWebHostBuilder builder) => configure(builder);
+    }
+
+    // The default lifetime would take Ctrl-C to mean that only this server should stop.
+    private sealed class NoSignals : IHostLifetime
+    {
+        public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
+
+        public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
     }
 
     // MemoryCache, and so HybridCache, doesn't use TimeProvider for expiry.

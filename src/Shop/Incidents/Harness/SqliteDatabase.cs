@@ -77,7 +77,7 @@ internal sealed class SqliteDatabase : ITestDatabase
         if (Sql.IsSqliteOnly(command))
             UnportableSql ??= command.CommandText;
         while (TryAdmit(command.Connection!, sql) is { } lockReleased)
-            await lockReleased;
+            await lockReleased.Task;
     }
 
     public bool WakeWaitingWriter()
@@ -111,7 +111,7 @@ internal sealed class SqliteDatabase : ITestDatabase
         new SqliteConnectionStringBuilder { DataSource = Path.Combine(_folder.FullName, file) }.ToString();
 
     // SQLite would make a second writer wait by blocking its thread, and then the scheduler would never be idle.
-    private Task? TryAdmit(DbConnection connection, Sql sql)
+    private TaskCompletionSource? TryAdmit(DbConnection connection, Sql sql)
     {
         lock (_lock)
         {
@@ -120,7 +120,7 @@ internal sealed class SqliteDatabase : ITestDatabase
             {
                 var waiter = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
                 _waitingWriters.Enqueue(waiter);
-                return waiter.Task;
+                return waiter;
             }
 
             if (IsInTransaction(connection) && _transactions.TryGetValue(connection, out var transaction))

@@ -60,7 +60,7 @@ internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
         _trap = null;
         if (Trapped is { Server.HasCrashed: false } && !_resumed.Task.IsCompleted)
             story.Note($"{Trapped.Who} continues.");
-        scheduler.Start(Trapped?.Actor ?? "", () => Task.FromResult(_resumed.TrySetResult()));
+        _ = scheduler.Start(Trapped?.Actor ?? "", () => Task.FromResult(_resumed.TrySetResult()));
     }
 
     /// <summary>Waits until a step may run. Returns null for one that isn't part of the scenario.</summary>
@@ -70,6 +70,8 @@ internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
             return null;
 
         var step = new Step(scheduler.Actor, server, kind, text);
+        if (!step.IsByWorker)
+            await scheduler.WaitForTurnAsync(step.Actor);
         await AdmitAsync(step);
 
         // Every later step fails too, so no catch or finally block can do anything that a dead process couldn't.

@@ -13,13 +13,24 @@ internal sealed class Story(Scheduler scheduler)
     public static string FirstLineOf(Exception error) =>
         $"{error.GetType().Name}: {error.GetBaseException().Message.Split('\n', ';')[0].Trim()}";
 
-    public void Note(string text) => Add(text, isPoll: false);
+    public void Note(string text)
+    {
+        lock (_lines)
+            _lines.Add((text, null));
+    }
 
     /// <summary>Records a finished step. A worker's steps show only if it changed something in that turn.</summary>
     public void Record(Step? step, string? outcome = null, bool hadEffect = true)
     {
-        if (step is not null)
-            Add($"    {step.Who}: {step.Text}{(outcome is null ? "" : $" -> {outcome}")}", step.IsByWorker && !hadEffect);
+        if (step is null)
+            return;
+        lock (_lines)
+        {
+            var text = $"    {step.Who}: {step.Text}{(outcome is null ? "" : $" -> {outcome}")}";
+            _lines.Add((text, step.IsByWorker ? scheduler.Turn : null));
+            if (hadEffect)
+                _eventfulTurns.Add(scheduler.Turn);
+        }
     }
 
     public override string ToString()
@@ -35,15 +46,5 @@ internal sealed class Story(Scheduler scheduler)
         }
 
         return text.ToString();
-    }
-
-    private void Add(string text, bool isPoll)
-    {
-        lock (_lines)
-        {
-            _lines.Add((text, isPoll ? scheduler.Turn : null));
-            if (!isPoll)
-                _eventfulTurns.Add(scheduler.Turn);
-        }
     }
 }
