@@ -39,7 +39,7 @@ install_packages() {
 }
 
 check_scripts() {
-    shellcheck .ci/{common.sh,front-end,full,run} .devcontainer/*.sh benchmarks/{install,serve}/*.sh \
+    shellcheck .ci/{common.sh,front-end,full,run} .devcontainer/*.sh benchmarks/{install,serve,shop}/*.sh \
         tests/*/Compatibility/*.sh src/*/Releases/*.sh || abort "ShellCheck found problems."
 }
 

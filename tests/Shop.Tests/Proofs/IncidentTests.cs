@@ -22,13 +22,19 @@ public sealed class IncidentTests
 
     [Theory]
     [MemberData(nameof(Tickets))]
-    public async Task BrokenShop_FailsWithTheTicketsSymptom_AndTellsTheSameStoryTwice(int ticket)
+    public async Task BrokenShop_FailsWithTheTicketsSymptom_AndAlwaysTellsTheSameStory(int ticket)
     {
         var verdict = await Verdict.OfAsync(BrokenOn("Sqlite"), ticket);
 
         verdict.Is(Outcome.Fails, Symptoms[ticket - 1]);
-        Assert.Equal(verdict, await Verdict.OfAsync(BrokenOn("Sqlite"), ticket));
+        for (var run = 1; run < (Sweep.IsWhole ? 30 : 2); run++)
+            Assert.Equal(verdict, await Verdict.OfAsync(BrokenOn("Sqlite"), ticket));
     }
+
+    [Fact]
+    public async Task Readme_ShowsARealFailure() => Assert.Contains(
+        (await Verdict.OfAsync(BrokenOn("Sqlite"), 4)).Message.ReplaceLineEndings("\n"),
+        File.ReadAllText(PathOf("../../README.md")));
 
     [Theory]
     [Trait("Runs", "InCi")]

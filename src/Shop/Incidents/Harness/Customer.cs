@@ -83,8 +83,9 @@ internal sealed class Customer(World world, string name)
         var cookies = _cookies.Where(cookie => !(cookie.Value.Expires <= Now)).Select(c => $"{c.Key}={c.Value.Value}");
         request.Headers.TryAddWithoutValidation("Cookie", string.Join("; ", cookies));
 
-        using var received = await server.Client.SendAsync(request);
-        var response = server.HasCrashed ? new(0, null) : await ReadAsync(received);
+        var sending = server.Client.SendAsync(request);
+        await Task.WhenAny(sending, server.Crashed);
+        var response = server.HasCrashed ? new(0, null) : await ReadAsync(await sending);
         await world.Scheduler.WaitForTurnAsync(name);
         Note($"{name} gets {response}".TrimEnd('.') + '.');
         return response;

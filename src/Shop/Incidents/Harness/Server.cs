@@ -21,6 +21,7 @@ internal sealed class Server : IAsyncDisposable
     private readonly IFactory _factory;
     private readonly List<Func<IServiceProvider, object>> _workerFactories = [];
     private readonly List<IHostedService> _workers = [];
+    private readonly TaskCompletionSource _crashed = new(TaskCreationOptions.RunContinuationsAsynchronously);
 
     public Server(World world, string name, Assembly shop)
     {
@@ -47,7 +48,12 @@ internal sealed class Server : IAsyncDisposable
 
     public bool HasStarted { get; private set; }
 
-    public bool HasCrashed { get; set; }
+    public Task Crashed => _crashed.Task;
+
+    public bool HasCrashed => Crashed.IsCompleted;
+
+    /// <summary>Makes every later step fail. Any thread may call it.</summary>
+    public void Crash() => _crashed.TrySetResult();
 
     // The host would start them all at once, in no particular order.
     public void StartWorkers()
@@ -59,9 +65,10 @@ internal sealed class Server : IAsyncDisposable
             _ = _world.Scheduler.Start(worker.GetType().Name, () => worker.StartAsync(CancellationToken.None));
     }
 
+    /// <summary>Crashes the server and stops its workers, from the test's thread.</summary>
     public void Kill()
     {
-        HasCrashed = true;
+        Crash();
         var noGracePeriod = new CancellationToken(canceled: true);
         if (_workers.Count > 0)
             _ = _world.Scheduler.Start("", () => Task.WhenAll(_workers.Select(w => w.StopAsync(noGracePeriod))));

@@ -105,7 +105,7 @@ internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
             }
 
             story.Note($"{step.Server.Title} CRASHES just before {step.Who} can {step.Text}.");
-            step.Server.HasCrashed = true;
+            step.Server.Crash();
             return Task.CompletedTask;
         }
     }
