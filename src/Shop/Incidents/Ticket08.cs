@@ -9,6 +9,7 @@ public sealed class Ticket08
     public Task A_crowd_on_the_front_page_causes_one_query() => Scenario.Run(world =>
     {
         world.Steps.ReadLatency = TimeSpan.FromSeconds(2);
+        world.Story.Note("The bestsellers query takes two seconds, and the visitors all arrive at once.");
 
         RequireOneQueryForACrowd(world, "The cache was empty");
         world.Wait(TimeSpan.FromMinutes(2));

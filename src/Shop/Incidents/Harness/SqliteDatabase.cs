@@ -57,11 +57,12 @@ internal sealed class SqliteDatabase : ITestDatabase
     {
         lock (_lock)
         {
-            if (level is not (IsolationLevel.Unspecified or IsolationLevel.ReadCommitted))
+            var isStrict = level is not (IsolationLevel.Unspecified or IsolationLevel.ReadCommitted);
+            if (isStrict)
                 IsolationDoubt ??= $"Your fix relies on the isolation level {level}, which SQLite doesn't imitate.";
             if (_writer == connection)
                 _writer = null;
-            _transactions[connection] = new();
+            _transactions[connection] = new() { LocksOnRead = isStrict };
             return ((SqliteConnection)connection).BeginTransaction(deferred: true);
         }
     }
@@ -116,24 +117,27 @@ internal sealed class SqliteDatabase : ITestDatabase
         lock (_lock)
         {
             DropSnapshot(connection);
-            if (sql.IsWrite && _writer != connection && IsLocked)
+            var transaction = IsInTransaction(connection) ? _transactions.GetValueOrDefault(connection) : null;
+            var needsLock = sql.IsWrite || transaction is { LocksOnRead: true };
+            if (needsLock && _writer != connection && IsLocked)
             {
                 var waiter = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
                 _waitingWriters.Enqueue(waiter);
                 return waiter;
             }
 
-            if (IsInTransaction(connection) && _transactions.TryGetValue(connection, out var transaction))
-                Track(connection, transaction, sql);
+            if (needsLock && transaction is not null)
+                _writer = connection;
+            if (transaction is { LocksOnRead: false })
+                Track(transaction, sql);
             return null;
         }
     }
 
-    private void Track(DbConnection connection, Transaction transaction, Sql sql)
+    private void Track(Transaction transaction, Sql sql)
     {
         if (sql.IsWrite)
         {
-            _writer = connection;
             transaction.Written.Add(sql.Table);
             if (transaction.ReadWhileLocked.Contains(sql.Table))
             {
@@ -162,6 +166,8 @@ internal sealed class SqliteDatabase : ITestDatabase
 
     private sealed class Transaction
     {
+        public bool LocksOnRead { get; init; }
+
         public bool HasSnapshot { get; set; }
 
         public HashSet<string> Written { get; } = [];
