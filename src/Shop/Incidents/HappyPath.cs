@@ -60,6 +60,7 @@ public sealed class HappyPath
         (HttpMethod, string, object)[] requests =
         [
             (HttpMethod.Post, "/orders", valid with { Quantity = 0 }),
+            (HttpMethod.Post, "/orders", valid with { OrderId = Guid.Empty }),
             (HttpMethod.Post, "/orders", valid with { Address = "" }),
             (HttpMethod.Post, "/orders", valid with { ProductId = 99 }),
             (HttpMethod.Post, "/orders", new { valid.Customer, valid.ProductId, valid.Quantity, valid.Address, valid.Card }),

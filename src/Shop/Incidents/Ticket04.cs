@@ -40,12 +40,14 @@ public sealed class Ticket04
         var ann = world.Customer("Ann");
         var purchase = ann.NewPurchase() with { Card = card };
         _ = world.ServerB;
-        world.Steps.PauseBefore(step => step is { Actor: "Ann", Kind: StepKind.Write } && world.Network.Calls.Count > 0);
+        world.Steps.PauseBefore(step => step.Actor == "Ann"
+            && (step.Kind == StepKind.Call || (step.Kind == StepKind.Write && world.Network.Calls.Count > 0)));
 
         var checkout = ann.StartBuying(purchase);
         world.Settle();
         world.Steps.Resume();
         ann.Await(checkout);
+        world.Settle();
 
         RequireBooksBalance(world, purchase);
     });

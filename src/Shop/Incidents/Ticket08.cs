@@ -32,8 +32,12 @@ public sealed class Ticket08
         world.Require(queries <= 1, $"Ten views in 30 s ran the expensive query {queries} times.");
 
         ann.Buy(ann.NewPurchase());
-        world.Wait(TimeSpan.FromMinutes(2));
-        visitor.Get("/bestsellers");
+        for (var view = 0; view < 6; view++)
+        {
+            world.Wait(TimeSpan.FromSeconds(20));
+            visitor.Get("/bestsellers");
+        }
+
         var list = visitor.Get("/bestsellers").Body?.ToJsonString();
         world.Require(list == "[1]", "Two minutes after the first sale, the list still doesn't show it.");
     });

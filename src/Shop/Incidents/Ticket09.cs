@@ -55,7 +55,7 @@ public sealed class Ticket09
 
         maya.Await(StartPriceChange(maya));
         world.Wait(TimeSpan.FromSeconds(61));
-        world.Story.Note("A minute passes.");
+        world.Story.Note("A minute passes, which is how long the other servers may take.");
         RequireNewPrice(world, ann.Get(Page, world.ServerB));
     });
 

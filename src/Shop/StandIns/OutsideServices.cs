@@ -94,7 +94,7 @@ public sealed class OutsideServices
     {
         var address = (string?)Parse(body)?["address"];
         if (address is null || address.Contains("PO Box"))
-            return new(422, "rejects the address");
+            return new(422, $"rejects the address {address}");
         if (Parcels.Any(parcel => parcel.OrderId == orderId))
             return new(200, "has already sent this parcel");
         Parcels = [.. Parcels, new(orderId, address)];

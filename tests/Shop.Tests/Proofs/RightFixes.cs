@@ -41,11 +41,11 @@ internal static class RightFixes
             transaction.Commit();
             """)),
         (4, "record first, then charge again with a key", () => RecordFirst(WithKey("order.Id.ToString()"), "payments.ChargeAsync")),
-        (4, "record first, then ask the provider", () => RecordFirst(Broken, "payments.FindAsync")
-            .Edit("PaymentClient.cs", "/// <summary>Charges", """
-                public async Task<OrderStatus> FindAsync(Order order) =>
-                    (await http.GetAsync($"charges/{order.Id}")).IsSuccessStatusCode ? OrderStatus.Paid : OrderStatus.Declined;
-                /// <summary>Charges
+        (4, "record first, cancel what has no charge, and refund late charges", () => WithCancellation()
+            .Edit("PendingOrders.cs", "o.Status == OrderStatus.Pending", "o.Status != OrderStatus.Paid")
+            .Edit("PaymentClient.cs", "FindAsync(Order order) =>", """
+                FindAsync(Order order) => order.Status == OrderStatus.Declined
+                    && await http.PostAsync($"charges/{order.Id}/refund", null) is not null ? OrderStatus.Declined :
                 """)),
         (5, "an outbox", WithOutbox),
         (5, "insert into the queue's table", () => Broken
@@ -66,16 +66,7 @@ internal static class RightFixes
                 await queue.AbandonAsync(message, TimeSpan.FromMinutes(1));
             """)),
         (8, "HybridCache", () => Broken.WithRepaired("Bestsellers.cs")),
-        (8, "a lock around the cache", () => Broken
-            .Edit("Bestsellers.cs", "public async Task<int[]?> GetAsync() =>", """
-                static readonly SemaphoreSlim Gate = new(1);
-                public async Task<int[]?> GetAsync()
-                {
-                    await Gate.WaitAsync();
-                    try { return await GetUnlockedAsync(); } finally { Gate.Release(); }
-                }
-                async Task<int[]?> GetUnlockedAsync() =>
-                """)),
+        (8, "a lock around the cache", WithCacheLock),
         (9, "a version in the key", () => Broken.WithRepaired("ProductCatalog.cs")),
         (9, "one lock for loading and invalidating", () => Broken
             .Edit("ProductCatalog.cs", Invalidate, $"await _gate.WaitAsync(); {Invalidate} _gate.Release();")
@@ -164,6 +155,24 @@ internal static class RightFixes
                 if (isFirst && status == OrderStatus.Paid)
                     {{Publish}}
                 return order;
+            """);
+
+    public static Variant WithCancellation() => RecordFirst(Broken, "payments.FindAsync")
+        .Edit("PaymentClient.cs", "/// <summary>Charges", """
+            public async Task<OrderStatus> FindAsync(Order order) =>
+                (await http.GetAsync($"charges/{order.Id}")).IsSuccessStatusCode ? OrderStatus.Paid : OrderStatus.Declined;
+            /// <summary>Charges
+            """);
+
+    public static Variant WithCacheLock() => Broken
+        .Edit("Bestsellers.cs", "public async Task<int[]?> GetAsync() =>", """
+            static readonly SemaphoreSlim Gate = new(1);
+            public async Task<int[]?> GetAsync()
+            {
+                await Gate.WaitAsync();
+                try { return await GetUnlockedAsync(); } finally { Gate.Release(); }
+            }
+            async Task<int[]?> GetUnlockedAsync() =>
             """);
 
     public static Variant WithOutbox() => WithInboxAndOutboxTables()

@@ -62,6 +62,7 @@ internal static class WrongFixes
         (4, "charge again without a key", "charged 2 times", () => RecordFirst(Broken, "payments.ChargeAsync")),
         (4, "cancel whatever is pending", "status is Declined", () => RecordFirst(Broken, "Give.UpAsync")
             .Add("static class Give { public static async Task<OrderStatus> UpAsync(Order order) => OrderStatus.Declined; }")),
+        (4, "cancel what has no charge yet", "status is Declined", WithCancellation),
         (4, "finish without checking the status", "The stock should be", () =>
             Repaired.Edit("Checkout.cs", " && o.Status == OrderStatus.Pending", "")),
         (5, "publish before saving", "no paid order", () => Broken
@@ -90,6 +91,8 @@ internal static class WrongFixes
             if (message.Deliveries >= 5) await queue.DeadLetterAsync(message, error.Message); else {Abandon}
             """)),
         (8, "remove the cache", "10 times", () => Broken.Edit("Bestsellers.cs", "TimeSpan.FromMinutes(1)", "TimeSpan.FromTicks(1)")),
+        (8, "a sliding expiration", "still doesn't show it", () =>
+            WithCacheLock().Edit("Bestsellers.cs", "AbsoluteExpirationRelativeToNow", "SlidingExpiration")),
         (8, "cache for an hour", "still doesn't show it", () => Broken.WithRepaired("Bestsellers.cs")
             .Edit("Bestsellers.cs", "        Expiration = ", "LocalCacheExpiration = TimeSpan.FromMinutes(1)", """
                 Expiration = TimeSpan.FromHours(1), LocalCacheExpiration = TimeSpan.FromHours(1)

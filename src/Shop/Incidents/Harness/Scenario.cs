@@ -24,8 +24,18 @@ internal static class Scenario
 
     private static async Task RunAll(Func<string?> runs)
     {
-        var doubt = await Task.Factory.StartNew(
-            runs, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        string? doubt = null;
+        try
+        {
+            doubt = await Task.Factory.StartNew(
+                runs, CancellationToken.None, TaskCreationOptions.LongRunning, TaskScheduler.Default);
+        }
+        catch (Xunit.Sdk.FailException failure)
+        {
+            // The harness's stack trace would only bury the story.
+            Assert.Fail(failure.Message);
+        }
+
         Assert.SkipWhen(doubt is not null, $"NOT SOLVED YET: SQLite can't tell whether this fix is right. {doubt} {TryPostgres}");
     }
 

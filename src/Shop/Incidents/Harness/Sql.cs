@@ -39,7 +39,7 @@ internal sealed partial record Sql(bool IsWrite, string Table, string Text)
     [GeneratedRegex("""\bFROM\s+"?(?<table>\w+)""", Options, 1000)]
     private static partial Regex From();
 
-    [GeneratedRegex("""(SET|,)\s+"(?<column>Stock|Status|PriceCents)" = (?<value>@\w+|'\w+')""", Options, 1000)]
+    [GeneratedRegex("""(SET|,)\s+"(?<column>Stock|Status|PriceCents|Deliveries)" = (?<value>@\w+|'\w+')""", Options, 1000)]
     private static partial Regex Assignment();
 
     [GeneratedRegex(@"\b(?i:INSERT\s+OR)\b|\b(?i:FROM|INTO|UPDATE)\s+[A-Z][a-z]", RegexOptions.ExplicitCapture, 1000)]

@@ -20,7 +20,9 @@ internal sealed record Step(string Actor, Server Server, StepKind Kind, string T
 
     public bool IsRead => Kind is StepKind.Read or StepKind.ReplicaRead;
 
-    public string Who => IsByWorker ? $"{Actor} on {Server.Name}" : $"{Actor}'s request";
+    public string Who => IsByWorker ? $"{Actor} on {Server.Name}"
+        : Server.Name == "A" ? $"{Actor}'s request"
+        : $"{Actor}'s request on {Server.Name}";
 }
 
 internal sealed class ServerCrashedException() : Exception("This server has crashed.");

@@ -6,12 +6,16 @@ namespace Shop;
 /// <summary>The checkout page generates the order ID, and reuses it if it retries.</summary>
 public sealed record OrderRequest(
     [Required] Guid? OrderId,
-    [Required, RegularExpression(@"\w{1,40}")] string Customer,
+    [Required, RegularExpression(@"[\w .'-]{1,40}")] string Customer,
     int ProductId,
     [Range(1, 100)] int Quantity,
     [Required, RegularExpression(@"[^\x00]{1,200}")] string Address,
-    [Required, RegularExpression(@"[\w-]{1,40}")] string Card)
+    [Required, RegularExpression(@"[\w-]{1,40}")] string Card) : IValidatableObject
 {
+    // EF Core would replace an empty key with a new one.
+    public IEnumerable<ValidationResult> Validate(ValidationContext validationContext) =>
+        OrderId == Guid.Empty ? [new("The order ID can't be all zeros.", [nameof(OrderId)])] : [];
+
     /// <summary>Builds a pending order at today's price, or null for an unknown product.</summary>
     public async Task<Order?> ToOrderAsync(ShopDb db, TimeProvider clock)
     {
