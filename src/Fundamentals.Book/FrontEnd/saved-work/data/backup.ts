@@ -1,6 +1,7 @@
 // Exports all of the reader's work as one JSON file, and merges such a file back in.
 import { type Answer, mergePicks, picks, revision } from "./answers";
 import { migrateBook } from "./migration";
+import { missionIds } from "./missions";
 import { cellKey, cellWork, type CellWork, compact, merge } from "./model";
 import { list, NewerVersionError, object, optional, parseJson, ShapeError, text, versioned } from "./shape";
 import { type Bookmark, bookmark, pagePath, type Store } from "./store";
@@ -25,9 +26,17 @@ interface AnswerEntry extends Answer {
 interface Backup {
   solved: string[];
   cells: Entry[];
-  /** Files from releases up to a566b0b have none. */
-  answers?: AnswerEntry[];
   bookmark?: Bookmark;
+  // Releases up to a566b0b neither write nor read the rest.
+  answers?: AnswerEntry[];
+  missions?: string[];
+}
+
+/** How much of a file was new. */
+export interface Imported {
+  cells: number;
+  solved: number;
+  missions: number;
 }
 
 /** The file can't be imported. The message is for the reader. */
@@ -37,6 +46,7 @@ const backup = versioned(VERSION, object<Backup>({
   solved: list(text),
   cells: list(object<Entry>({ page: pagePath, cell: cellKey, work: cellWork })),
   answers: optional(list(object<AnswerEntry>({ page: pagePath, key: cellKey, revision, picks }))),
+  missions: optional(missionIds),
   bookmark: optional(bookmark),
 }));
 
@@ -44,14 +54,15 @@ export function exportWork(store: Store): string {
   migrateBook(store);
   const cells = store.pages.flatMap((page) => [...store.cells(page)].map(([cell, work]) => ({ page, cell, work })));
   const answers = store.pages.flatMap((page) => store.answers(page).map((answer) => ({ page, ...answer })));
-  const content: Backup = { solved: store.solved, cells, answers, bookmark: store.bookmark };
+  const { solved, missions, bookmark } = store;
+  const content: Backup = { solved, cells, answers, missions: missions.solved, bookmark };
   // For recovery by hand. An import ignores it.
   const unreadable = [...store.records.unreadable.keys()].map((key) => ({ key, text: store.records.raw(key) }));
   return `${JSON.stringify({ format: FORMAT, version: VERSION, ...content, unreadable }, null, 1)}\n`;
 }
 
-/** Merges a file into the store, or throws an ImportError and changes nothing. Returns how much of it was new. */
-export async function importWork(store: Store, file: Blob): Promise<{ cells: number; solved: number }> {
+/** Merges a file into the store, or throws an ImportError and changes nothing. */
+export async function importWork(store: Store, file: Blob): Promise<Imported> {
   const content = await read(file);
   migrateBook(store);
   let cells = importAnswers(store, content.answers ?? []);
@@ -66,7 +77,7 @@ export async function importWork(store: Store, file: Blob): Promise<{ cells: num
   const solved = [...new Set(content.solved)].filter((id) => !known.has(id));
   store.markSolved(solved);
   store.bookmark ??= content.bookmark;
-  return { cells, solved: solved.length };
+  return { cells, solved: solved.length, missions: store.missions.add(content.missions ?? []) };
 }
 
 /** Returns how many questions gained a pick. */

@@ -2,6 +2,7 @@
 import { type CellSymbols, CONTRACT_VERSION, type Declaration } from "../../contract";
 import type { Provenance } from "../../live/notebook";
 import { type Answer, answerRecord, type QuestionId } from "./answers";
+import { Missions } from "./missions";
 import { cellWork, type CellWork, compact, merge } from "./model";
 import { type Backend, Records, type RecordType } from "./records";
 import { boolean, check, list, object, oneOf, parseJson, type Parser, text, versioned } from "./shape";
@@ -74,6 +75,7 @@ const bookmarkRecord = disposable(VERSION, bookmark);
 
 export class Store {
   readonly records: Records;
+  readonly missions = new Missions(this);
   readonly #listeners: (() => void)[] = [];
   #isNotifying = false;
 
@@ -160,6 +162,7 @@ export class Store {
 
   resetProgress(): void {
     this.#removeResults("");
+    this.missions.reset();
     this.#set(PROGRESS + this.root, progressRecord, []);
   }
 

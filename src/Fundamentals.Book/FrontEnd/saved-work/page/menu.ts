@@ -11,7 +11,8 @@ export function addMenu(store: Store, page: string, data: WorkData | undefined):
   const resetPage = confirmedButton("Reset this page",
     "Delete your edits, added cells, guesses and answers on this page?",
     () => { store.resetPage(page); location.reload(); });
-  const resetProgress = confirmedButton("Reset exercise progress", "Mark every exercise in the book as not solved?",
+  const resetProgress = confirmedButton("Reset exercise progress",
+    "Mark every exercise and playground mission in the book as not solved?",
     () => { store.resetProgress(); location.reload(); });
   const canDownload = data && document.querySelector("script#notebook");
   const status = element("div", { className: "import-status", role: "status" });
@@ -32,7 +33,7 @@ export function addMenu(store: Store, page: string, data: WorkData | undefined):
       : `Export your work before you leave, because it can't be saved in this browser${saved && `: ${saved}`}.`;
     if (solved > 0) summary.append(` Solved across the book: ${count(solved, "exercise")}.`);
     resetPage.hidden = store.cells(page).size === 0 && store.answers(page).length === 0;
-    resetProgress.hidden = solved === 0;
+    resetProgress.hidden = solved + store.missions.solved.length === 0;
   };
   menu.addEventListener("beforetoggle", () => {
     status.replaceChildren();
@@ -82,10 +83,12 @@ function importControls(store: Store, status: HTMLElement): HTMLElement[] {
 async function importFile(store: Store, file: File): Promise<string> {
   const guessesBefore = JSON.stringify(window.book.work.guesses);
   try {
-    const { cells, solved } = await importWork(store, file);
-    if (cells + solved === 0) return `You already have everything in ${file.name}.`;
+    const { cells, solved, missions } = await importWork(store, file);
+    if (cells + solved + missions === 0) return `You already have everything in ${file.name}.`;
     const hasNewGuesses = JSON.stringify(window.book.work.guesses) !== guessesBefore;
-    return `Imported work on ${count(cells, "cell")} and ${count(solved, "solved exercise")}. Nothing was replaced.`
+    const parts = [`work on ${count(cells, "cell")}`, count(solved, "solved exercise")];
+    if (missions > 0) parts.push(count(missions, "solved mission"));
+    return `Imported ${new Intl.ListFormat("en-GB").format(parts)}. Nothing was replaced.`
       + (hasNewGuesses ? " Reload the page to see the guesses." : "");
   } catch (error) {
     return `Nothing was imported from ${file.name}. ${(error as Error).message}`;

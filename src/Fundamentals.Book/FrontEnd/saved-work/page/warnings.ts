@@ -43,6 +43,7 @@ function problemsOf(store: Store, page: string): Problem[] {
   store.cells(page);
   store.answers(page);
   void store.solved;
+  void store.missions.solved;
   const { isAvailable, unsaved, unreadable } = store.records;
   // A reader who can't edit anything isn't warned until there is something to lose.
   if (!isAvailable) return unsaved.length > 0 || document.documentElement.dataset.live ? ["unavailable"] : [];
