@@ -99,6 +99,9 @@ jobs:
   book:
     runs-on: ubuntu-latest
     timeout-minutes: 30
+    permissions:
+      contents: read
+      pages: read
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
@@ -106,7 +109,15 @@ jobs:
           dotnet-version: 10.0.x
       - run: dotnet run --project src/Fundamentals.Cli -c Release -- verify
       - run: dotnet publish src/Fundamentals.Browser -c Release
-      - run: dotnet run --project src/Fundamentals.Cli -c Release -- run --no-execute --output book --live artifacts/live
+      # Finds the site's address, for the picture in link previews. It fails in a fork without Pages.
+      - id: pages
+        uses: actions/configure-pages@v5
+        continue-on-error: true
+      - run: >-
+          dotnet run --project src/Fundamentals.Cli -c Release -- run --no-execute --output book --live artifacts/live
+          ${SITE_URL:+--site-url "$SITE_URL"}
+        env:
+          SITE_URL: ${{ steps.pages.outputs.base_url }}
       - uses: actions/upload-pages-artifact@v5
         with:
           path: book

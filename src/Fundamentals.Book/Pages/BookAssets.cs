@@ -34,12 +34,14 @@ internal static class BookAssets
         string[] scripts = engine is null ? Scripts : [.. Scripts, .. LiveScripts];
 
         // What others made is written as they have it; the stylesheet, which comes first, says whose the folder is.
-        string[] files = [Stylesheet, PlotlyFile, .. scripts, .. engine is null ? (string[])[] : [$"../{OfflineFile}", $"../{EngineFolder}"]];
+        string[] files = [Stylesheet, PlotlyFile, LinkPreview.Picture, .. scripts, .. engine is null ? (string[])[] : [$"../{OfflineFile}", $"../{EngineFolder}"]];
         foreach (var file in files)
             OwnFile.Require("--output", Path.GetFullPath(file, folder), marked: stylesheet);
         foreach (var file in scripts.Prepend(Stylesheet))
             AtomicFile.Write(Path.Combine(folder, file), Read(file));
         AtomicFile.Write(Path.Combine(folder, PlotlyFile), Encoding.UTF8.GetBytes(PlotlyJs.Source));
+        if (plan.SiteUrl is not null)
+            AtomicFile.Write(Path.Combine(folder, LinkPreview.Picture), Read(LinkPreview.Picture));
         if (engine is not null)
             AtomicFile.Write(Path.Combine(plan.OutputFolder, OfflineFile), Read(OfflineFile));
     }

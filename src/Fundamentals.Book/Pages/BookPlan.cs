@@ -69,6 +69,9 @@ internal sealed record BookPlan(string OutputFolder, string? RepositoryRoot, Imm
     /// <summary>Gets the folder of the engine with which readers run the cells on the pages, or null where they only read.</summary>
     public string? Engine { get; init; }
 
+    /// <summary>Gets the address at which the book's folder will be hosted, or null if that isn't known.</summary>
+    public Uri? SiteUrl { get; init; }
+
     /// <summary>Gets a value indicating whether the engine includes the playground's simulator.</summary>
     public bool HasPlayground =>
         Engine is not null && (IsEngineBuilding || Directory.Exists(Path.Combine(Engine, "playground")));

@@ -50,7 +50,9 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
             {WorkData.Of(page.Role, run.Document, markdown.Headings).ToHtml()}
             {(plan.Engine is not null ? Notebook() + PageData.Of(page, run.Document, cache).ToHtml() : string.Empty)}
             """;
-        return new RenderedPage(PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, AbilitiesWith(outputs)), links.Sources, [.. markdown.Problems, .. problems]);
+        var lead = ChapterSummary.Of(run.Document).Lead;
+        var framed = PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, AbilitiesWith(outputs), lead);
+        return new RenderedPage(framed, links.Sources, [.. markdown.Problems, .. problems]);
 
         string Sanitize(string html) => cache.GetOrAdd(["sanitize", html], () => SafeHtml.Of(html));
 

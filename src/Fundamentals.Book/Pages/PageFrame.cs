@@ -19,7 +19,14 @@ internal static class PageFrame
     /// <param name="title">The page's title as plain text.</param>
     /// <param name="body">The content of the page, between the bar on top and the end.</param>
     /// <param name="abilities">What the page can do.</param>
-    public static string Wrap(BookPlan plan, string file, string title, string body, PageAbilities abilities = PageAbilities.None)
+    /// <param name="description">What a preview of a link says about the page. Default: what the book is about.</param>
+    public static string Wrap(
+        BookPlan plan,
+        string file,
+        string title,
+        string body,
+        PageAbilities abilities = PageAbilities.None,
+        string? description = null)
     {
         // Nothing in a text can hold a hash of that text, so no script in it can pass for one of ours.
         var nonce = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(title + body)));
@@ -36,7 +43,7 @@ internal static class PageFrame
             <meta name="viewport" content="width=device-width, initial-scale=1">
             <meta name="color-scheme" content="light dark">
             <title>{Html.Escape(fullTitle)}</title>
-            <link rel="icon" href="{Icon}">
+            {LinkPreview.Render(plan, title, description)}<link rel="icon" href="{Icon}">
             <link rel="stylesheet" href="{root}assets/book.css">
             <script nonce="{nonce}" src="{root}assets/settings.js"{(abilities.HasFlag(PageAbilities.Live) ? " data-live" : string.Empty)}></script>
             {Definitions(plan, file, root, nonce)}<script nonce="{nonce}" defer src="{root}assets/book.js"></script>

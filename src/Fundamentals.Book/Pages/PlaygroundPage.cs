@@ -11,6 +11,9 @@ internal static class PlaygroundPage
 
     private const string Guide = "docs/playground.md";
 
+    private const string Description =
+        "Crash nodes, cut the network and drop messages in a running cluster, and see whether its clients notice.";
+
     public static string Render(BookPlan plan)
     {
         const string Fallback = """
@@ -19,7 +22,7 @@ internal static class PlaygroundPage
             Start the book with the <code>serve</code> command and open the address that it prints.</p>
             """;
         var body = $"<main id=\"main\" class=\"playground\">\n{Embed(plan, "pg", Fallback)}</main>";
-        return PageFrame.Wrap(plan, File, "Playground", body, PageAbilities.Playground);
+        return PageFrame.Wrap(plan, File, "Playground", body, PageAbilities.Playground, Description);
     }
 
     /// <summary>Renders the first mission.</summary>

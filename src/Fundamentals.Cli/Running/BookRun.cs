@@ -22,6 +22,9 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
     /// <summary>Gets the folder of the engine with which readers run the cells on the pages, as typed, or null for pages to read.</summary>
     public string? Engine { get; init; }
 
+    /// <summary>Gets the address at which the book will be hosted, or null if that isn't known.</summary>
+    public Uri? SiteUrl { get; init; }
+
     /// <summary>Gets the course to use if no notebook is named, or null for the current folder's default.</summary>
     public Repository? Course { get; init; }
 
@@ -49,7 +52,7 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         var target = BookPlanner.OutputFolder(outputFolder, selection.Repository, folder);
         var isWholeBook = named.Count == 0;
         var plan = BookPlanner.Plan(selection, target, isWholeBook)
-            with { Engine = EngineFolder(), IsEngineBuilding = EngineBuild is not null };
+            with { Engine = EngineFolder(), IsEngineBuilding = EngineBuild is not null, SiteUrl = SiteUrl };
         foreach (var file in selection.Documents.Select(document => plan.PageOf(document.Path)!.File).Prepend(BookPlan.IndexFile))
             OwnFile.Require("--output", plan.FullPath(file));
         var failed = new HashSet<PlannedPage>();
