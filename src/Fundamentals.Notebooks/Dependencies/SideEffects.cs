@@ -23,6 +23,9 @@ internal static class SideEffects
         // A lowercase name is a variable, whose changes are observed at run time.
         if (isOwn || name.Identifier.ValueText is not [>= 'A' and <= 'Z', ..])
             return false;
+        // So is a name with an index, such as a dictionary inherited from a class in another cell: types have none.
+        if (name.Parent is ElementAccessExpressionSyntax)
+            return false;
         SyntaxNode chain = name;
         while (chain.Parent is MemberAccessExpressionSyntax or QualifiedNameSyntax or ElementAccessExpressionSyntax)
             chain = chain.Parent;

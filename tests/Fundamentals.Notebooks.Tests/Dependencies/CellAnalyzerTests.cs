@@ -74,6 +74,8 @@ public sealed class CellAnalyzerTests
     [InlineData("System.IO.File.WriteAllText(\"a\", \"b\");", true)]
     [InlineData("new StreamWriter(path)", true)]
     [InlineData("Formatter.Register<Cart>(cart => \"\");", true)]
+    [InlineData("Registry.Names[key] = name;", true)]
+    [InlineData("class Leader : Server { void OnStored(string from) => MatchIndex[from] = 1; }", false)]
     [InlineData("options.Seed = 1; counts[Key] = 2; Console.WriteLine(CultureInfo.CurrentCulture);", false)]
     public void HasSideEffects_IsTrueForStateOutsideVariables(string code, bool expected) =>
         Assert.Equal(expected, Analyze(code).HasSideEffects);
