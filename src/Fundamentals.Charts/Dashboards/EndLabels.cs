@@ -28,7 +28,7 @@ internal sealed class EndLabels
         double[] ends = [.. _labels.Select(label => (1 - scale.FractionOf(label.Value)) * panelHeight)];
         var centers = Spread(ends, panelHeight);
         return _labels.Select((label, i) => Attributes.Of(
-            ("text", string.Join("<br>", [.. label.Name, $"{styles.SwatchOf(label.Line)}<b>{label.Number}</b>"])),
+            ("text", string.Join("<br>", [.. label.Name, $"{styles.SwatchOf(label.Line)}{label.Number}"])),
             ("font", Attributes.Of(("color", styles.TextColorOf(label.Line)))),
             ("align", "left"),
             ("xref", "paper"),
@@ -74,10 +74,13 @@ internal sealed class EndLabels
             ? (metric with { Unit = null }).Format(value)
             : metric.Format(value));
         var name = Caption.Of(line.Name, TextWidth).Lines;
-        string[] lines = [.. name, $"■ {number}"];
+
+        // A bare number would read as the line's average.
+        var prefix = line.Points.All(point => point.Y == value) ? "" : "last: ";
+        string[] lines = [.. name, $"■ {prefix}{number}"];
         var phoneLines = lines.Sum(text => PlotlyText.Lines(text, PhoneLineLength).Count);
         var height = Math.Max(lines.Length * Caption.LineHeight, phoneLines * PhoneLineHeight);
-        return new Label(line, value, name, number, height + Spacing);
+        return new Label(line, value, name, $"{prefix}<b>{number}</b>", height + Spacing);
     }
 
     private sealed record Label(Series Line, double Value, IReadOnlyList<string> Name, string Number, int Height);

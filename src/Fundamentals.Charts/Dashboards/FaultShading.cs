@@ -7,7 +7,7 @@ internal sealed class FaultShading
 {
     private const int Padding = 3;
 
-    // More than a letter's width, so that a name leaves room for its band beside it.
+    // More than a letter's width, so that a name stays well within its column.
     private const int PixelsPerLetter = 10;
 
     private readonly (Caption Name, FaultPeriod[] Periods)[] _rows;
@@ -48,7 +48,7 @@ internal sealed class FaultShading
             ("x1", Math.Min(fault.To, _time.To)),
             ("yref", "paper"),
             ("y0", grid.Y(grid.BottomOf(panel))),
-            ("y1", grid.Y(grid.TopOf(panel) - (panel == 0 ? HeightFrom(row.Index) : 0))),
+            ("y1", grid.Y(grid.TopOf(panel) - (panel == 0 ? HeightFrom(row.Index + 1) : 0))),
             ("fillcolor", FaultBands.FillOf(FaultKind.Partition)),
 
             // The outline keeps a brief fault visible.
@@ -56,14 +56,13 @@ internal sealed class FaultShading
 
     private int HeightFrom(int first) => _rows.Skip(first).Sum(row => row.Name.Height + Padding);
 
-    /// <summary>Puts a name inside its band, or else beside it, without leaving the column.</summary>
+    /// <summary>Puts a name above its band, centered unless it would leave the column.</summary>
     private (double Fraction, string Anchor) PlaceOf(Caption name, FaultPeriod fault)
     {
         var (from, to, width) = (_time.FractionOf(fault.From), _time.FractionOf(fault.To), name.Width / _phoneWidth);
-        if (to - from >= width)
-            return (from, "left");
-        if (to + width <= 1)
-            return (to, "left");
-        return from >= width ? (from, "right") : (0.5, "center");
+        var middle = (from + to) / 2;
+        if (middle < width / 2)
+            return (Math.Min(from, 1 - width), "left");
+        return middle > 1 - (width / 2) ? (Math.Max(to, width), "right") : (middle, "center");
     }
 }

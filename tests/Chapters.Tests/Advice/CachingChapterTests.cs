@@ -60,7 +60,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
 
         var picture = await chapter.RunAsync("DrawNoon(cache => new Changed(cache, 5.Minutes), 60)");
 
-        Assert.Contains("v2: 20 EUR", picture);
+        Assert.Contains("Bob fills dune:v2", picture);
         Assert.Contains("Ann sees 20 EUR", picture);
         Assert.NotEqual("0", await chapter.RunAsync("CountStaleRuns(sim => new Changed(sim.CreateMemoryCache(), 5.Minutes))"));
     }
@@ -123,9 +123,9 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "database", "read-price", "watched-cache", "cache-line", "replay-noon", "draw-noon",
-                "count-queries", "coalescing", "instances", "versioned-key", "try-query", "shop", "run-flush",
-                "limited-page");
+                "setup", "database", "read-price", "cache-line", "watched-cache", "simulation", "replay-noon",
+                "draw-noon", "count-queries", "coalescing", "instances", "versioned-key", "try-query", "shop",
+                "run-flush", "limited-page");
             await RunAsync(CountStaleRuns);
         }
     }

@@ -80,13 +80,13 @@ public sealed class EfCoreInboxTests(PostgresServerSession lab) : IClassFixture<
 
     private Task<string?> ConsumeAsync(string deliveries)
     {
-        var listings = ReaderSession.ListingsOf("12-messages.ipynb", "together-why");
+        var isDuplicateKey = ReaderSession.ListingsOf("12-messages.ipynb", "shop-outbox")[0];
         var handler = $$"""
             async Task HandleAsync(ShopDb db, OrderPaid order)
             {
-                {{listings[0]}}
+                {{ReaderSession.ListingOf("12-messages.ipynb", "together-why")}}
             }
             """;
-        return lab.RunOnPostgresAsync(Model, listings[1] + handler, Consumer, deliveries);
+        return lab.RunOnPostgresAsync(Model, isDuplicateKey + handler, Consumer, deliveries);
     }
 }

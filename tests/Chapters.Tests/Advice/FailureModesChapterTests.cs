@@ -57,7 +57,6 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         """));
 
     [Theory]
-    [InlineData("cascade", "callTimeout = 1.Seconds", "callTimeout = 50.Milliseconds", "Service is slow: loses no customers")]
     [InlineData("expired-chart", "RunWithShedding(2)", "RunWithShedding(1.5)", "Shed after 1.5 s: recovers at 21 s")]
     [InlineData("cures-chart", "limit: 100", "limit: 300", "Bounded: still down")]
     [InlineData("phi-price", "minDeviationMs: 10", "minDeviationMs: 100", "2.82 s       0.2")]
@@ -67,6 +66,15 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         var text = await chapter.RunAsync(chapter.Source(cell).Replace(from, to, StringComparison.Ordinal));
 
         Assert.Contains(expected, text);
+    }
+
+    [Fact]
+    public async Task CallTimeout_ChangedAsThePromptSays_LosesNoCustomers()
+    {
+        await chapter.RunAsync(chapter.Source("cascade-runs")
+            .Replace("callTimeout = 1.Seconds", "callTimeout = 50.Milliseconds", StringComparison.Ordinal));
+
+        Assert.Contains("Service is slow: loses no customers", await chapter.RunAsync(chapter.Source("cascade")));
     }
 
     public sealed class Chapter() : ReaderSession("08-failure-modes.ipynb")

@@ -39,12 +39,20 @@ public sealed class DashboardRunTests
         Assert.False(layout["showlegend"]!.GetValue<bool>());
         Assert.Equal(
             [
-                "sent<br><b>900</b> at y 900",
-                "served<br><b>0</b> at y 0",
-                $"wait<br><span style=\"color:{Palette.ColorOf(4)}\">■</span> <b>90 ms</b> at y2 90",
+                "sent<br>last: <b>900</b> at y 900",
+                "served<br>last: <b>0</b> at y 0",
+                $"wait<br><span style=\"color:{Palette.ColorOf(4)}\">■</span> last: <b>90 ms</b> at y2 90",
             ],
             Labels(layout).Where(label => label["ay"] is not null)
                 .Select(label => $"{label["text"]} at {label["yref"]} {Number(label["y"])}"));
+    }
+
+    [Fact]
+    public void OfRuns_ConstantLine_IsLabeledWithJustItsValue()
+    {
+        var layout = Draw(new DashboardRun("", (new("load"), [new("limit", [(0, 5), (9, 5)])])))["layout"]!;
+
+        Assert.Equal("limit<br><b>5</b>", Labels(layout).First()["text"].Text());
     }
 
     [Fact]
@@ -71,10 +79,11 @@ public sealed class DashboardRunTests
     }
 
     [Theory]
-    [InlineData(3, 27, 0.1, "left")]
-    [InlineData(3, 4.5, 0.15, "left")]
-    [InlineData(28.5, 30, 0.95, "right")]
-    public void OfRuns_FaultName_IsInsideOrNextToItsBand(double from, double to, double x, string anchor)
+    [InlineData(3, 27, 0.5, "center")]
+    [InlineData(6, 9, 0.25, "center")]
+    [InlineData(0.3, 1.5, 0.01, "left")]
+    [InlineData(28.5, 30, 1, "right")]
+    public void OfRuns_FaultName_IsAboveItsBand(double from, double to, double x, string anchor)
     {
         var layout = Draw(Storm with { Faults = [new("stall", from, to)] })["layout"]!;
         var name = Labels(layout).Single(label => label["text"].Text() == "stall");

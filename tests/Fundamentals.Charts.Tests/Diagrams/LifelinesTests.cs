@@ -47,6 +47,18 @@ public sealed class LifelinesTests
     }
 
     [Fact]
+    public void Of_NodeThatIsIdleInThisPart_HasALineOnlyIfOrderNamesIt()
+    {
+        var sim = TwoReplicas();
+        sim.AddClient("ann", ann => ann.Call("left", new Read()));
+        sim.RunUntilIdle();
+        var part = sim.Trace.Among("ann", "left");
+
+        Assert.DoesNotContain("right", Lifelines.Of(part, "A read").AltText);
+        Assert.Contains("right holds", Lifelines.Of(part, "A read", new() { Order = ["right"] }).AltText);
+    }
+
+    [Fact]
     public void Of_TwoWritesThatCross_ShowsBothValuesOnEachLineAndNeitherAsOutOfDate()
     {
         var sim = TwoReplicas();

@@ -26,8 +26,8 @@ public sealed record LifelineOptions
     public Func<string, int>? ColorOf { get; init; }
 
     /// <summary>
-    /// Gets the names of the lines to put at the top, in order. Default: none, so each client is next to the node that
-    /// it calls first.
+    /// Gets the names of the lines to put at the top, in order. A node named here gets a line even if it's idle in this
+    /// part of the trace. Default: none, so each client is next to the node that it calls first.
     /// </summary>
     public IReadOnlyList<string> Order { get; init; } = [];
 

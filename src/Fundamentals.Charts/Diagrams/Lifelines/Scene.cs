@@ -42,7 +42,7 @@ internal sealed record Scene(
         var remarks = trace.Events.Select(RemarkOf).OfType<Remark>().ToList();
         var active = flights.SelectMany(flight => (string[])[flight.Message.From, flight.Message.To])
             .Concat(remarks.Select(remark => remark.Line))
-            .Concat(ReferenceEquals(trace, trace.Whole) ? trace.Nodes : [])
+            .Concat(ReferenceEquals(trace, trace.Whole) ? trace.Nodes : options.Order.Intersect(trace.Nodes))
             .Distinct().ToList();
         var arranged = Arrange([.. active.Take(MaxLines)], trace, flights);
         var lines = options.Order.Intersect(arranged).Union(arranged).ToList();

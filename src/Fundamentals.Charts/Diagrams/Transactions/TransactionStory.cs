@@ -106,12 +106,13 @@ internal sealed class TransactionStory(TransactionRun run)
 
         var seen = reads.Count > 0 ? $"has read {Words.List([.. reads.Select(Row).Distinct()])}, and " : "";
         var writes = written.Count > 0 ? Words.List(written.ConvertAll(key => Row(run.Committed(key, step)))) : null;
-        var text = $"{Words.Name(transaction.Name)} {seen}commits {writes ?? "without writing"}.";
+        var name = Words.Name(transaction.Name);
+        var text = $"{name} {seen}commits {writes ?? "without writing"}.";
         var overwrites = stale is not null && written.Contains(stale.Key);
         if (stale is not null)
         {
-            text += $" But {Change(stale.Key, step - 1)}, so its read of {Row(stale)} is out of date"
-                + (overwrites ? " and it overwrites that change." : ".");
+            text += $" But {Change(stale.Key, step - 1)}, so {name}'s read of {Row(stale)} is out of date"
+                + (overwrites ? $", and {name} overwrites that change." : ".");
         }
 
         var (wasBroken, isBroken) = (run.BreaksRule(step - 1), run.BreaksRule(step));

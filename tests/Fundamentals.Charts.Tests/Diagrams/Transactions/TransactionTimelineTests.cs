@@ -31,7 +31,7 @@ public sealed class TransactionTimelineTests
 
     [Theory]
     [InlineData(Isolation.ReadUncommitted, "Bob reads stock = 9, which Ann hasn't committed.")]
-    [InlineData(Isolation.ReadCommitted, "its read of stock = 10 is out of date and it overwrites that change.")]
+    [InlineData(Isolation.ReadCommitted, "Bob's read of stock = 10 is out of date, and Bob overwrites that change.")]
     [InlineData(Isolation.Snapshot, "Bob reads stock = 10 from its snapshot, although Ann has set stock to 9.")]
     [InlineData(Isolation.Snapshot, "since it began, and Bob wrote that row.")]
     public void Of_TwoOrders_ExplainsWhatTheLevelDid(Isolation level, string sentence)
