@@ -83,7 +83,7 @@ internal sealed class PlaygroundCosts(IBrowser browser, IPage page)
         PrintRow("download, MB", $"{await page.EvaluateAsync<double>(CachedBytes) / 1e6:F1}", "4");
         PrintRow("time to interactive, s", $"{seconds:F1}", $"{baselineSeconds / 2:F1}, half of a first `1 + 1`");
 
-        await page.GetByLabel("Mission or system").SelectOptionAsync("preset=etcd");
+        await page.GetByLabel("Free play").SelectOptionAsync("preset=etcd");
         await page.Locator(".pg-play.playing").WaitForAsync();
         var frames = await page.EvaluateAsync<double[]>(FrameTimes);
         var (median, slow) = (Percentile(frames, 0.5), Percentile(frames, 0.99));
@@ -97,7 +97,9 @@ internal sealed class PlaygroundCosts(IBrowser browser, IPage page)
         var (clicks, memory, clock) = (new List<double>(), new List<long>(), Stopwatch.StartNew());
         while (clock.Elapsed.TotalMinutes < minutes)
         {
-            var button = page.Locator($"button[data-action='{Actions[clicks.Count % Actions.Length]}']");
+            var action = Actions[clicks.Count % Actions.Length];
+            await page.Locator($"[data-node={action.Split('.')[1]}]").ClickAsync();
+            var button = page.Locator($"button[data-action='{action}']");
             clicks.Add(await button.EvaluateAsync<double>(TimeClick));
             memory.Add(await ExerciseCosts.RendererMemoryAsync(browser) / 1024 / 1024);
             await Task.Delay(TimeSpan.FromSeconds(2));

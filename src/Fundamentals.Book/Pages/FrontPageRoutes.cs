@@ -26,16 +26,23 @@ internal static class FrontPageRoutes
             """;
     }
 
-    // The first sentence moves into the summary, unless it has markup that would be lost there.
+    // The first sentence moves into the summary, unless it has markup that would be lost there. A phone's
+    // summaries have no room for it, so the route repeats it for them.
     private static string RenderRoute(string title, string text, MarkdownHtml markdown)
     {
         var lead = FirstSentence(text) is var sentence && text.StartsWith(sentence, StringComparison.Ordinal)
             ? sentence
             : string.Empty;
+
+        // A remark such as "(recommended)" becomes a badge, which keeps the title short enough for a phone.
+        var (name, badge) = title.Split(" (") is [var start, [.. var remark, ')']]
+            ? (start, $"<small>{Html.Escape(remark)}</small> ")
+            : (title, string.Empty);
         return $"""
             <details name="route">
-            <summary><strong>{Html.Escape(title)}</strong> <span>{Html.Escape(lead)}</span></summary>
+            <summary><strong>{Html.Escape(name)}</strong> {badge}<span>{Html.Escape(lead)}</span></summary>
             <div class="route">
+            <p class="route-lead">{Html.Escape(lead)}</p>
             {markdown.Render(text[lead.Length..].TrimStart())}</div>
             </details>
 

@@ -18,8 +18,8 @@ internal sealed class IndexPage(BookPlan plan, IReadOnlyDictionary<PlannedPage, 
             <main id="main" class="index">
             <header class="cover">
             <h1>{PageFrame.BookTitle}</h1>
-            <p>Break a distributed system on purpose, see exactly what went wrong, and learn how to prevent it in your own services. Every chapter is a C# notebook; {(plan.Engine is null ? "these pages show its code, output and charts" : "you can edit and run its cells right on the page")}.</p>
-            {FrontPageRoutes.Render(plan)}{(plan.HasPlayground ? PlaygroundPage.RenderCompact(plan, cover) : cover)}</header>
+            <p>Break a distributed system on purpose, see what went wrong, and learn to prevent it in your own services. {(plan.Engine is null ? "Every chapter is a C# notebook." : "The C# runs in your browser.")}</p>
+            {StartLink()}{FrontPageRoutes.Render(plan)}{(plan.HasPlayground ? PlaygroundPage.RenderCompact(plan, cover) : cover)}</header>
             {Chapters()}{Challenges()}{new FrontPageLinks(plan, summaries).Render()}</main>
             """;
         var abilities = plan.HasPlayground ? PageAbilities.Playground : PageAbilities.None;
@@ -44,6 +44,11 @@ internal sealed class IndexPage(BookPlan plan, IReadOnlyDictionary<PlannedPage, 
         var reading = $"{Count(summary.Minutes, "minute")} to read";
         return summary.Exercises > 0 ? $"{reading} · {exercises}" : reading;
     }
+
+    private string StartLink() => plan.Pages.FirstOrDefault(page => page.Role == PageRole.Chapter) is { } first
+        ? $"<a class=\"start\" href=\"{plan.Address(BookPlan.IndexFile, first.File)}\">"
+            + $"{(string.IsNullOrEmpty(first.Number) ? "Start reading" : $"Start chapter {first.Number}")}</a>\n"
+        : string.Empty;
 
     private string Chapters() => List("Chapters", string.Empty, page => !page.BelongsToChallenge);
 

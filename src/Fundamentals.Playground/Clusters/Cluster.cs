@@ -42,6 +42,17 @@ internal abstract class Cluster
     /// <summary>Makes the value of a key's nth write. The checker relies on these being unique.</summary>
     public virtual string ValueOf(int number) => number == 1 ? "1 book" : $"{number} books";
 
+    /// <summary>Finds the number of the write whose value a text ends with, such as a message's label.</summary>
+    public int? VersionIn(string? text)
+    {
+        var upToDigits = text.AsSpan(0, text.AsSpan().LastIndexOfAnyInRange('0', '9') + 1);
+        var digits = upToDigits[(upToDigits.LastIndexOfAnyExceptInRange('0', '9') + 1)..];
+        return int.TryParse(digits, provider: null, out var number)
+            && text!.EndsWith(ValueOf(number), StringComparison.Ordinal)
+                ? number
+                : null;
+    }
+
     protected static string CartOf(IReplica replica) => replica.Contents.GetValueOrDefault(CartKey, "nothing");
 }
 

@@ -35,20 +35,27 @@ internal sealed class RingCluster : Cluster
 
     public override NodeSummary Describe(IReplica replica, string node)
     {
+        var contents = replica.Contents;
         var owned = Targets.Where(key => Ring.NodeFor(key) == node).ToList();
-        var count = owned.Count == 1 ? "1 key" : $"{owned.Count} keys";
+        var held = owned.Count(contents.ContainsKey);
+        var (missing, leftOver) = (owned.Count - held, contents.Count - held);
+        var detail = missing > 0 ? $"{missing} missing" : leftOver > 0 ? $"{leftOver} left over" : string.Empty;
         var role = Contains(node) ? "member" : "standby";
-        return new NodeSummary(role, IsLeader: false, count, string.Join(", ", owned));
+        return new NodeSummary(role, IsLeader: false, held == 1 ? "1 key" : $"{held} keys", detail);
     }
 
     public RingView Describe(ReplicatedStore store) => new(
         Ring.Nodes,
         [.. Ring.Points.Select(point => new RingPointView(point.Node, ShareOf(point.Position)))],
-        [.. Targets.Select(key => new RingKeyView(
-            key,
-            ShareOf(Ring.Options.Hash.Of(key)),
-            Ring.NodeFor(key),
-            store[Ring.NodeFor(key)].Contents.GetValueOrDefault(key)))]);
+        [.. Targets.Select(key => DescribeKey(store, key))]);
+
+    private RingKeyView DescribeKey(ReplicatedStore store, string key)
+    {
+        var owner = Ring.NodeFor(key);
+        var value = store[owner].Contents.GetValueOrDefault(key);
+        var isStale = Nodes.Any(node => VersionIn(store[node].Contents.GetValueOrDefault(key)) > VersionIn(value));
+        return new RingKeyView(key, ShareOf(Ring.Options.Hash.Of(key)), owner, value, isStale);
+    }
 
     private static double ShareOf(ulong position) => Math.Round(position / (double)ulong.MaxValue, 4);
 }

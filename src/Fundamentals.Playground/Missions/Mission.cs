@@ -3,8 +3,8 @@ namespace Fundamentals.Playground.Missions;
 /// <summary>A condition that the player has to bring about.</summary>
 /// <param name="Text">What to achieve.</param>
 /// <param name="IsReached">Judges the run so far.</param>
-/// <param name="Pauses">Whether to pause, because the condition doesn't last long.</param>
-internal sealed record Goal(string Text, Func<World, bool> IsReached, bool Pauses = false);
+/// <param name="Pause">Says why the run pauses, for a condition that doesn't last long.</param>
+internal sealed record Goal(string Text, Func<World, bool> IsReached, Func<World, string>? Pause = null);
 
 /// <summary>One step of a mission's walkthrough.</summary>
 /// <param name="Text">The label of its button.</param>

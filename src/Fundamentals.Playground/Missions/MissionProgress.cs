@@ -10,15 +10,17 @@ internal sealed class MissionProgress(Mission mission, World world)
 
     public bool IsSolved => Goals == mission.Goals.Count;
 
-    /// <summary>Gets a number that grows whenever the run should pause.</summary>
-    public int Milestones => mission.Goals.Take(Goals).Count(goal => goal.Pauses) + (IsSolved ? 1 : 0);
-
     /// <summary>Gets the walkthrough's next action, or null if it's too early for it.</summary>
     public PlayerAction? NextAction =>
         !IsSolved && Steps < mission.Steps.Count && world.Clients.AreIdle
         && mission.Steps[Steps].Action(world) is { } text
             ? PlayerAction.Parse(text)
             : null;
+
+    /// <summary>Says why to pause for the goals that were reached after the first few, or returns null.</summary>
+    public string? PauseReasonSince(int goals) => goals < Goals && IsSolved
+        ? "the mission is solved."
+        : mission.Goals.Take(Goals).Skip(goals).LastOrDefault(goal => goal.Pause is not null)?.Pause!(world);
 
     public void CompleteStep() => Steps++;
 

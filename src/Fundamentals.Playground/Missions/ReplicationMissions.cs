@@ -8,15 +8,15 @@ internal static class ReplicationMissions
         Brief = "Ann's shopping cart is stored on three nodes. Make Bob read an old cart after Ann's update has been "
             + "acknowledged.",
         Hint = "Followers serve reads from their own copy. Keep the next write from reaching one of them.",
-        Lesson = "No request failed, yet Bob got an old value. With asynchronous replication, the primary "
-            + "acknowledges a write before its followers have it, and a follower can't tell that it's behind.",
+        Lesson = "No request failed. The primary acknowledges a write before its followers have it, which is called "
+            + "asynchronous replication, and a follower can't tell that it's behind.",
         Chapter = "02-cap",
         Goals = [new("A read misses an acknowledged write.", world => world.Judge.StaleReads.Count > 0)],
         Steps =
         [
-            new("Partition tokyo", "partition.tokyo"),
-            new("Write through paris", "write.paris"),
-            new("Read through tokyo", "read.tokyo"),
+            new("Cut tokyo off", "partition.tokyo"),
+            new("Ann writes to paris", "write.paris"),
+            new("Bob reads from tokyo", "read.tokyo"),
         ],
     };
 
@@ -24,7 +24,7 @@ internal static class ReplicationMissions
     {
         Brief = "This store waits for two of its three replicas, so the same trick won't give you a stale read. Find "
             + "out what happens instead.",
-        Hint = "Send a request through a node that can't reach any other replica.",
+        Hint = "Send a request to a node that can't reach any other replica.",
         Lesson = "The node was running, but it couldn't know whether its copy was current, so it rejected the "
             + "request. This is the CAP theorem: during a partition, a store that stays consistent has to give up "
             + "availability on at least one side.",
@@ -38,8 +38,8 @@ internal static class ReplicationMissions
         Steps =
         [
             new("Partition tokyo", "partition.tokyo"),
-            new("Write through paris", "write.paris"),
-            new("Read through tokyo", "read.tokyo"),
+            new("Write to paris", "write.paris"),
+            new("Read from tokyo", "read.tokyo"),
         ],
     };
 
@@ -54,7 +54,7 @@ internal static class ReplicationMissions
         Goals =
         [
             new("The monitor promotes a follower.", world => NewPrimary(world) is not null),
-            new("A read through the new primary misses an acknowledged write.", world =>
+            new("A read from the new primary misses an acknowledged write.", world =>
                 world.Judge.StaleReads.Any(read =>
                     read.Route.Node == NewPrimary(world)
                     && read.Leaders.Contains(read.Route.Node, StringComparer.Ordinal))),
@@ -62,14 +62,15 @@ internal static class ReplicationMissions
         Steps =
         [
             new("Partition paris", "partition.paris"),
-            new("Write through paris", "write.paris"),
-            new("Read through the new primary", world => NewPrimary(world) is { } node ? $"read.{node}" : null),
+            new("Write to paris", "write.paris"),
+            new("Read from the new primary", world => NewPrimary(world) is { } node ? $"read.{node}" : null),
         ],
     };
 
     public static Mission QuorumAnomaly { get; } = new("quorum-anomaly", "Break R + W > N", Preset.PlainQuorum)
     {
-        Brief = "With N = 3 and R = W = 2, every read overlaps every successful write. Break linearizability anyway.",
+        Brief = "The cart has N = 3 replicas. A write needs W = 2 of them to respond, and a read needs R = 2, so every "
+            + "read overlaps every successful write. Make Bob read a new cart and then an older one anyway.",
         Hint = "A rejected write isn't rolled back. Leave one on a single replica, and let only the first of two "
             + "reads find it.",
         Lesson = "The rejected write stayed on one replica, so one read saw it and a later read didn't. Overlapping "
@@ -80,11 +81,11 @@ internal static class ReplicationMissions
         Steps =
         [
             new("Partition paris", "partition.paris"),
-            new("Write through paris", "write.paris"),
+            new("Write to paris", "write.paris"),
             new("Heal", "heal"),
-            new("Read through paris", "read.paris"),
+            new("Read from paris", "read.paris"),
             new("Crash paris", "crash.paris"),
-            new("Read through tokyo", "read.tokyo"),
+            new("Read from tokyo", "read.tokyo"),
         ],
     };
 

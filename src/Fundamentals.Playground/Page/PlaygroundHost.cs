@@ -28,7 +28,7 @@ internal sealed partial class PlaygroundHost
             mission.Chapter,
             [.. mission.Goals.Select(goal => goal.Text)],
             [.. mission.Steps.Select(step => step.Text)]));
-        var catalog = new Catalog([.. presets], [.. missions], pages, new PlaygroundHost().NextFrame(false));
+        var catalog = new Catalog([.. presets], [.. missions], pages, new PlaygroundHost().NextFrame(null));
         return JsonSerializer.Serialize(catalog, ContractJson.Default.Catalog);
     }
 
@@ -43,11 +43,16 @@ internal sealed partial class PlaygroundHost
     {
         try
         {
-            return command == "export" ? Export() : new Reply(NextFrame(shouldPause: Execute(command, argument)));
+            return command switch
+            {
+                "export" => Export(),
+                "inspect" => Inspect(argument),
+                _ => new Reply(NextFrame(pauseReason: Execute(command, argument))),
+            };
         }
         catch (PlaygroundException refusal)
         {
-            return new Reply(NextFrame(shouldPause: false), refusal.Message);
+            return new Reply(NextFrame(pauseReason: null), refusal.Message);
         }
     }
 
@@ -68,7 +73,10 @@ internal sealed partial class PlaygroundHost
     private Reply Export() =>
         new(Link: ShareLink.Write(Session.Recording), Code: Session.World.Code.ToCell(Session.World.NowMs));
 
-    private bool Execute(string command, string argument)
+    private Reply Inspect(string id) =>
+        new() { Fields = MessageFields.Of(Session.World.Traffic.Shown(id).Message.Body) };
+
+    private string? Execute(string command, string argument)
     {
         switch (command)
         {
@@ -76,7 +84,7 @@ internal sealed partial class PlaygroundHost
                 return Session.Advance(ParseTime(argument));
             case "open":
                 Session = Open(ShareLink.Read(argument));
-                break;
+                return Session.IsOwn ? null : "this is the moment at which the run was shared. Rewind to watch it.";
             case "configure":
                 Session = new Session(Recording.Of(Setup.Parse(argument)));
                 break;
@@ -87,8 +95,7 @@ internal sealed partial class PlaygroundHost
                 Session.Act(PlayerAction.Parse(argument));
                 break;
             case "step":
-                Session.Step();
-                break;
+                return Session.Step();
             case "seek":
                 Session.Seek(ParseTime(argument));
                 break;
@@ -99,12 +106,12 @@ internal sealed partial class PlaygroundHost
                 throw new PlaygroundException("The book has been updated since this page was opened. Reload the page.");
         }
 
-        return false;
+        return null;
     }
 
-    private Frame NextFrame(bool shouldPause)
+    private Frame NextFrame(string? pauseReason)
     {
-        var frame = Frames.Of(Session, _sentLog.World == Session.World ? _sentLog.Lines : 0, shouldPause);
+        var frame = Frames.Of(Session, _sentLog.World == Session.World ? _sentLog.Lines : 0, pauseReason);
         _sentLog = (Session.World, Session.World.Log.Lines.Count);
         return frame;
     }

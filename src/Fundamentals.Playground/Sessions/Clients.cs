@@ -1,7 +1,7 @@
 namespace Fundamentals.Playground.Sessions;
 
 /// <summary>Sends reads and writes, and keeps track of their outcomes.</summary>
-internal sealed class Clients(ReplicatedStore store, EventLog log)
+internal sealed class Clients(ReplicatedStore store, EventLog log, Func<Request, string> explainFailure)
 {
     /// <summary>The C# counterpart of <see cref="Start"/>.</summary>
     public const string Code = """
@@ -40,7 +40,7 @@ internal sealed class Clients(ReplicatedStore store, EventLog log)
 
     private async Task SendAsync(StoreClient client, Request request)
     {
-        var reason = string.Empty;
+        var mayTakeEffect = false;
         try
         {
             if (request.Value is { } value)
@@ -51,23 +51,18 @@ internal sealed class Clients(ReplicatedStore store, EventLog log)
         catch (TimeoutException)
         {
             request.Error = "timed out";
-            reason = request.IsWrite ? " It may still take effect." : string.Empty;
+            mayTakeEffect = request.IsWrite;
         }
         catch (UnavailableException refusal)
         {
             request.Error = "rejected";
-            reason = refusal.HadNoEffect ? string.Empty : " It may still take effect.";
+            mayTakeEffect = !refusal.HadNoEffect;
         }
 
         request.EndMs = (int)client.Now.TotalMilliseconds;
         FinishedCount++;
-        var result = request switch
-        {
-            { Error: "timed out" } => "timed out",
-            { IsWrite: false, Error: null } => $"returned {request.Outcome}",
-            _ => $"was {request.Outcome}",
-        };
-        var what = request.IsWrite ? $"Ann's write of {request.Value}" : "Bob's read";
-        log.Add(request.Succeeded ? "ok" : "failed", $"{what} through {request.Route.Node} {result}.{reason}");
+        if (request.Error is not null)
+            request.Reason = explainFailure(request) + (mayTakeEffect ? " The write may still take effect." : null);
+        log.Add(request.Succeeded ? "ok" : "failed", request.Report);
     }
 }

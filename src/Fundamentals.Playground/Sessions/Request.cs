@@ -27,14 +27,37 @@ internal sealed record Request(string Client, Route Route, string? Value, int St
     /// <summary>Gets or sets the value that a successful read returned.</summary>
     public string? Result { get; set; }
 
-    /// <summary>Gets or sets why it didn't succeed.</summary>
+    /// <summary>Gets or sets how it failed: "rejected" or "timed out".</summary>
     public string? Error { get; set; }
+
+    /// <summary>Gets or sets the sentences that explain <see cref="Error"/>.</summary>
+    public string? Reason { get; set; }
 
     public bool Succeeded => EndMs is not null && Error is null;
 
     public string Summary => IsWrite
-        ? $"Ann writes {Route.Key} = {Value} through {Route.Node}"
-        : $"Bob reads {Route.Key} through {Route.Node}";
+        ? $"Ann writes {Route.Key} = {Value} to {Route.Node}"
+        : $"Bob reads {Route.Key} from {Route.Node}";
 
     public string Outcome => EndMs is null ? "waiting" : Error ?? (IsWrite ? "acknowledged" : Result ?? "nothing");
+
+    /// <summary>Gets how it ended, as the predicate of a sentence.</summary>
+    public string Ending => this switch
+    {
+        { Error: "timed out" } => "timed out",
+        { IsWrite: false, Error: null } => $"returned {Outcome}",
+        _ => $"was {Outcome}",
+    };
+
+    /// <summary>Gets the event log's line for its end.</summary>
+    public string Report => $"{(IsWrite ? $"Ann's write of {Value} to" : "Bob's read from")} {Route.Node} {Ending}"
+        + (Reason is null ? "." : $": {Reason}");
+
+    /// <summary>Gives a node's or client's name on the page. The clients ann-1, ann-2 and so on are all Ann.</summary>
+    public static string PlaceOf(string name) => name.Split('-') switch
+    {
+        ["ann", _] => "Ann",
+        ["bob", _] => "Bob",
+        _ => name,
+    };
 }

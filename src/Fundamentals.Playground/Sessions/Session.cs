@@ -14,10 +14,14 @@ internal sealed class Session
     private readonly List<TimedAction> _script;
     private int _applied;
 
+    // How many of the script's first actions came from a link.
+    private int _borrowed;
+
     /// <exception cref="PlaygroundException">One of the actions isn't possible at its time.</exception>
     public Session(Recording recording)
     {
         (_setup, Mission, _script) = (recording.Setup, recording.Mission, [.. recording.Actions]);
+        _borrowed = _script.Count;
         Replay(recording.EndMs);
         if (_applied < _script.Count)
             throw ShareLink.Damaged();
@@ -32,6 +36,9 @@ internal sealed class Session
     /// <summary>Gets the latest time that the current script has reached.</summary>
     public int EndMs { get; private set; }
 
+    /// <summary>Gets a value indicating whether the player made every action, and none came from a link.</summary>
+    public bool IsOwn => _borrowed == 0;
+
     /// <summary>Gets the run up to now.</summary>
     public Recording Recording => new(_setup, Mission, _script[.._applied], World.NowMs);
 
@@ -43,7 +50,7 @@ internal sealed class Session
             throw new PlaygroundException($"A run is limited to {Recording.MaxActions} actions. Rewind or start over.");
         Apply(action);
         var changesDrops = action.Verb == "drop" || _script.Skip(_applied).Any(timed => timed.Action.Verb == "drop");
-        _script.RemoveRange(_applied, _script.Count - _applied);
+        DiscardFrom(_applied);
         _script.Add(new TimedAction(World.NowMs, action));
         _applied++;
         EndMs = World.NowMs;
@@ -52,14 +59,15 @@ internal sealed class Session
     }
 
     /// <summary>Runs until a time, or until something happens that the player should look at.</summary>
-    /// <returns>True if it stopped early, or at the run's time limit.</returns>
-    public bool Advance(int untilMs) => RunWhile(() => World.NowMs + TickMs <= untilMs);
+    /// <returns>Why it stopped early, in words that follow "Paused because", or null.</returns>
+    public string? Advance(int untilMs) => RunWhile(() => World.NowMs + TickMs <= untilMs);
 
     /// <summary>Runs until a message is sent, arrives or is lost.</summary>
-    public void Step()
+    /// <returns>The same as <see cref="Advance"/>.</returns>
+    public string? Step()
     {
         var (seen, limitMs) = (World.Traffic.VisibleEvents, World.NowMs + LongestStepMs);
-        RunWhile(() => World.Traffic.VisibleEvents == seen && World.NowMs < limitMs);
+        return RunWhile(() => World.Traffic.VisibleEvents == seen && World.NowMs < limitMs);
     }
 
     public void Seek(int timeMs)
@@ -77,23 +85,33 @@ internal sealed class Session
         if (_applied == 0)
             throw new PlaygroundException("There's nothing to undo yet.");
         EndMs = _script[_applied - 1].AtMs;
-        _script.RemoveRange(_applied - 1, _script.Count - _applied + 1);
+        DiscardFrom(_applied - 1);
         Replay(EndMs);
     }
 
-    private bool RunWhile(Func<bool> condition)
+    private void DiscardFrom(int index)
     {
-        var before = Milestones();
-        while (World.NowMs < Recording.MaxMs && condition())
-        {
-            if (Tick() && Milestones() != before)
-                return true;
-        }
-
-        return World.NowMs >= Recording.MaxMs;
+        _script.RemoveRange(index, _script.Count - index);
+        _borrowed = Math.Min(_borrowed, index);
     }
 
-    private (bool, int?) Milestones() => (World.Judge.IsLinearizable, Progress?.Milestones);
+    private string? RunWhile(Func<bool> condition)
+    {
+        var (wasLinearizable, goals) = (World.Judge.IsLinearizable, Progress?.Goals ?? 0);
+        while (World.NowMs < Recording.MaxMs && condition())
+        {
+            if (!Tick())
+                continue;
+            if (Progress?.PauseReasonSince(goals) is { } reason)
+                return reason;
+            if (wasLinearizable && !World.Judge.IsLinearizable)
+                return "the checker found a read that contradicts an earlier request.";
+        }
+
+        return World.NowMs < Recording.MaxMs
+            ? null
+            : "the run has reached its time limit. You can still share it, rewind it or start over.";
+    }
 
     private void Replay(int untilMs)
     {

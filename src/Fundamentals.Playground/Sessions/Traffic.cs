@@ -40,6 +40,10 @@ internal sealed class Traffic(Simulation sim, Links links, EventLog log)
     public Packet InFlight(string id) => _packets.Find(packet => $"{packet.Message.Id}" == id && packet.LostMs is null)
         ?? throw new PlaygroundException("That message is no longer in flight. Pause first to catch one.");
 
+    /// <summary>Finds a message that is in flight or has just been lost.</summary>
+    /// <exception cref="PlaygroundException">The page no longer shows the message.</exception>
+    public Packet Shown(string id) => _packets.Find(packet => $"{packet.Message.Id}" == id) ?? InFlight(id);
+
     private void Follow(TraceEvent happened)
     {
         var nowMs = happened.At.TotalMilliseconds;

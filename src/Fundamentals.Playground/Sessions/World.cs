@@ -35,7 +35,7 @@ internal sealed class World
         Log = new EventLog(_sim);
         Links = new Links(_sim, [.. _sim.Network.Names]);
         Traffic = new Traffic(_sim, Links, Log);
-        Clients = new Clients(Store, Log);
+        Clients = new Clients(Store, Log, request => Failures.Explain(this, request));
         Judge = new Judge(Store, Clients);
         Code = new CellCode(setup, Cluster);
         WriteInitialData();

@@ -95,6 +95,20 @@ async function openPlayground(fragment) {
   await page.locator("[data-state=ready]:not(.opening)").waitFor();
 }
 
+/** Takes an action from the first menu that offers it, trying the nodes and keys in turn from an index. */
+async function choose(action, index) {
+  const parts = await page.locator("[data-node], [data-key]").all();
+  for (const at of parts.keys()) {
+    await parts[(index + at) % parts.length].click();
+    const item = page.locator(".pg-menu").getByRole("button", { name: new RegExp(`^${action}`) }).first();
+    if (await item.count()) return item.click();
+    await page.keyboard.press("Escape");
+  }
+  if (action === "Heal" && await page.locator(".pg-heal:visible[aria-disabled=false]").count()) {
+    await page.locator(".pg-heal").click();
+  }
+}
+
 /** Takes every kind of action that the system offers, and records what the link then shows. */
 async function play(fragment) {
   await openPlayground(fragment);
@@ -102,8 +116,7 @@ async function play(fragment) {
   await button("Step").click();
   const actions = "Write Slow Partition Write Read Crash Add Write Rejoin Heal Restart Remove Read".split(" ");
   for (const [index, action] of actions.entries()) {
-    const choices = await page.locator(".pg-controls").getByRole("button", { name: new RegExp(`^${action} `) }).all();
-    await choices[index % choices.length]?.click();
+    await choose(action, index);
     for (let step = 0; step < 4; step++) await button("Step").click();
   }
   await button("Share").click();
@@ -127,7 +140,7 @@ save("storage", await page.evaluate(() => Object.fromEntries(Object.entries(loca
 await openPlayground("");
 const menu = await page.locator(".pg-toolbar option").evaluateAll((options) => options.map(({ value }) => value));
 const playground = {};
-for (const fragment of [menu[0], ...menu.filter((value) => value.startsWith("preset="))]) {
+for (const fragment of ["mission=stale-read", ...menu.filter((value) => value.startsWith("preset="))]) {
   playground[fragment] = await play(fragment);
 }
 save("links", { cell: shared, playground });

@@ -40,9 +40,13 @@ public sealed class MissionTests
     {
         const string Script = "partition.paris write.paris 400 heal read.paris 200 crash.paris read.tokyo 200";
 
+        var verdict = Play.Open("preset=plain-quorum").Run(Script).Verdict;
+
         Assert.Equal(
-            "Bob's read returned “1 book”, although it started after an earlier read had returned “2 books”.",
-            Play.Open("preset=plain-quorum").Run(Script).Verdict.Violation);
+            "Bob's read returned “1 book”, although it started after an earlier read had returned “2 books”. "
+            + "Ann's write of “2 books” was rejected, but it still reached a replica.",
+            verdict.Violation);
+        Assert.Contains(verdict.Evidence, request => request is { Value: "2 books", Outcome: "rejected" });
         Assert.Null(Play.Open("preset=cassandra-quorum").Run(Script).Verdict.Violation);
     }
 
@@ -57,6 +61,39 @@ public sealed class MissionTests
         Assert.Equal(isSafe, frame.Verdict.Violation is null);
         Assert.Equal(["follower", "follower", "primary"], frame.Nodes.Select(node => node.State.Role));
         Assert.Equal("log position 1, 1 discarded", frame.Nodes[0].State.Detail);
+    }
+
+    [Fact]
+    public void TwoLeaders_WhenTheyAppear_PausesAndNamesThem()
+    {
+        var host = Play.Open("mission=two-leaders");
+        var old = Assert.Single(host.Session.World.Leaders);
+        host.Run($"partition.{old}");
+
+        var frame = host.Do("advance", "5000");
+
+        var elected = Assert.Single(host.Session.World.Leaders, node => node != old);
+        Assert.StartsWith($"{old} (term 1) and {elected} (term 2) both", frame.Clock.PauseReason);
+        Assert.Equal(3, frame.Nodes.Count(node => node.State.Role == "follower"));
+    }
+
+    [Fact]
+    public void Solution_FromALink_IsTheReadersOwnOnlyWithoutTheSendersActions()
+    {
+        const string Solution = "partition.tokyo write.paris 100 read.tokyo 100";
+        var sender = Play.Open("mission=stale-read");
+        Assert.True(sender.Run(Solution).Mission is { Goals: 1, IsOwn: true });
+
+        var host = Play.Open(sender.Link());
+
+        Assert.True(host.Wait(0).Mission is { Goals: 1, IsOwn: false });
+        host.Do("seek", "0");
+        Assert.True(host.Wait(300).Mission is { Goals: 1, IsOwn: false });
+        host.Do("undo");
+        Assert.True(host.Run("read.tokyo 100").Mission is { Goals: 1, IsOwn: false });
+        for (var i = 0; i < 3; i++)
+            host.Do("undo");
+        Assert.True(host.Run(Solution).Mission is { Goals: 1, IsOwn: true });
     }
 
     [Fact]

@@ -27,19 +27,58 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
     }
 
     [Fact]
-    public async Task FrontPage_ThreeClicks_CauseAStaleRead()
+    public Task FrontPage_OnAPhone_ShowsAStaleReadWithoutScrolling() => AssertDemoAsync(Phone());
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public Task FrontPage_OnALaptop_ShowsAStaleReadWithoutScrolling() =>
+        AssertDemoAsync(new() { ViewportSize = new() { Width = 1366, Height = 768 } });
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Mission_SolvedByTheReader_IsTickedButASharedSolutionIsNot()
     {
-        await OpenAsync("index.html");
-        await Expect(_page.Locator(".pg-node .value")).ToHaveTextAsync(["1 book", "1 book", "1 book"]);
-        Assert.DoesNotContain(_downloads, url => url.Contains("/live/", StringComparison.Ordinal));
+        var sender = Play.Open("mission=stale-read");
+        sender.Run("partition.tokyo write.paris 100 read.tokyo 100");
+        await OpenReadyAsync($"#{sender.Link()}");
+        await _page.GetByText("Solve it yourself").ClickAsync();
+        await Expect(_page.Locator(".pg-lesson")).ToHaveCountAsync(0);
+        await Expect(_page.Locator(".pg-missions .solved")).ToHaveCountAsync(0);
 
-        foreach (var step in new[] { "Partition tokyo", "Write through paris", "Read through tokyo" })
-            await Button(step).ClickAsync();
+        await Button("Bob reads from tokyo").ClickAsync();
+        await Expect(_page.Locator(".pg-pause")).ToHaveTextAsync("Paused because the mission is solved.");
+        await _page.ReloadAsync();
 
-        await Expect(_page.Locator(".pg-violation")).ToContainTextAsync("Bob's read returned “1 book”");
-        await Expect(_page.Locator(".pg-node .value")).ToHaveTextAsync(["2 books", "1 book", "2 books"]);
-        await Expect(_page.Locator(".pg-play")).ToHaveTextAsync("Play");
-        await Expect(_page.Locator(".pg-lesson a")).ToHaveAttributeAsync("href", "playground.html#mission=unavailable");
+        await Expect(_page.Locator(".pg-missions .solved")).ToHaveTextAsync(["1"]);
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Labels_InEveryStepOfABusyRun_CoverNothing()
+    {
+        const string Collisions = """
+            () => {
+              const all = selector => [...document.querySelectorAll(selector)]
+                .map(shape => [shape, shape.getBoundingClientRect()]).filter(([, box]) => box.width > 0);
+              const others = all(".pg-stage :is(.pill, .name, .value, .lost > path)");
+              return all(".pg-stage .label").flatMap(([label, a]) => others
+                .filter(([other, b]) => other !== label
+                  && a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
+                .map(([other]) => `${label.textContent} covers ${other.textContent}`));
+            }
+            """;
+        var host = Play.Open("mission=two-leaders");
+        host.Run("partition.tokyo slow.paris.cairo");
+        host.Do("advance", "5000");
+        await OpenReadyAsync($"#{host.Link()}");
+        await Expect(_page.Locator(".pg-stage .label:visible")).Not.ToHaveCountAsync(0);
+
+        for (var step = 0; step < 15; step++)
+        {
+            Assert.Empty(await _page.EvaluateAsync<string[]>(Collisions));
+            await Button("Step").ClickAsync();
+            await Expect(_page.Locator(".pg-clock")).ToHaveTextAsync($"{host.Do("step").Clock.NowMs:N0} ms");
+        }
     }
 
     [Theory]
@@ -65,12 +104,14 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
     {
         await OpenReadyAsync("#preset=cassandra-one");
         await PressAsync(Button("Step"));
-        await PressAsync(Button("Write through paris"));
+        await PressAsync(Node("paris"));
+        await PressAsync(Button("Write here"));
         await PressAsync(Button("Step"));
         await PressAsync(Button("Step"));
-        await PressAsync(_page.GetByText("Drop a message"));
+        await PressAsync(Button("Message from paris to tokyo"));
+        await Expect(_page.Locator(".pg-menu dt")).ToHaveTextAsync(["Key", "Version"]);
 
-        await PressAsync(Button("Drop cart = 2 books from paris to tokyo"));
+        await PressAsync(Button("Drop"));
         await PressAsync(Button("Step"));
 
         await Expect(_page.Locator(".pg-node .value")).ToHaveTextAsync(["2 books", "1 book", "2 books"]);
@@ -78,8 +119,9 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
         await PressAsync(_page.GetByLabel("Rewind"), "Home");
         await Expect(_page.Locator(".pg-node .value")).ToHaveTextAsync(["1 book", "1 book", "1 book"]);
         await Expect(_page.Locator(".pg-log li")).ToHaveCountAsync(2);
-        await PressAsync(Button("Crash lima"));
-        await Expect(Button("Restart lima")).ToBeFocusedAsync();
+        await PressAsync(Node("lima"));
+        await PressAsync(Button("Crash"));
+        await Expect(Button("lima: crashed")).ToBeFocusedAsync();
     }
 
     [Fact]
@@ -105,10 +147,13 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
         await Expect(_page.Locator(".pg-settings")).ToContainTextAsync("R + W > N");
         await _page.GetByLabel("Speed").SelectOptionAsync("4");
 
-        await _page.Locator(".pg-node[data-action='crash.cairo']").TapAsync();
-        await Button("Write through paris").TapAsync();
+        await Node("cairo").TapAsync();
+        await Button("Crash").TapAsync();
+        await Node("paris").TapAsync();
+        await Button("Write here").TapAsync();
 
         await Expect(_page.Locator(".pg-figures")).ToContainTextAsync("0% 0 of 1 requests");
+        await Expect(_page.Locator(".pg-failures")).ToContainTextAsync("to paris was rejected: ");
         Assert.Equal(390, await _page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
     }
 
@@ -125,7 +170,7 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
 
         foreach (var (fragment, script, text) in new[]
         {
-            ("mission=stale-read", "partition.tokyo write.paris 40 read.tokyo 40", "Solved."),
+            ("mission=stale-read", "partition.tokyo write.paris 40 read.tokyo 40", "Solved in this shared run."),
             ("preset=etcd", "crash.paris slow.lima.oslo write.lima 30", "paris crashes."),
             ("preset=memcached", "join.oslo", "oslo joins."),
         })
@@ -137,6 +182,9 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
             complaints.AddRange(await Axe.ComplaintsAsync(_page, fragment));
         }
 
+        await Node("oslo").ClickAsync();
+        complaints.AddRange(await Axe.ComplaintsAsync(_page, "menu"));
+        await _page.Keyboard.PressAsync("Escape");
         await Button("Open as code").ClickAsync();
         await Expect(_page.Locator(".pg-dialog")).ToBeVisibleAsync();
         complaints.AddRange(await Axe.ComplaintsAsync(_page, "dialog"));
@@ -176,10 +224,16 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
         await Button("Open as code").ClickAsync();
         Assert.Equal(host.Handle("export", string.Empty).Code, await _page.GetByLabel("C# code").TextContentAsync());
 
-        await _page.GotoAsync($"{_book}{await _page.GetByText("Run it in the book").GetAttributeAsync("href")}");
-        await Button("Try it").ClickAsync();
-        await _page.Locator(".from-link .run").ClickAsync();
-        await Expect(_page.Locator(".from-link .outputs .chart")).ToHaveCountAsync(1);
+        var link = _page.GetByText("Run it in the book");
+        var address = $"{_book}{await link.GetAttributeAsync("href")}";
+        var chapter = await _context!.RunAndWaitForPageAsync(() => link.ClickAsync());
+        await Expect(chapter.Locator(".from-link .outputs .chart")).ToBeInViewportAsync();
+        await Expect(chapter.Locator(".work-panel.shared")).ToBeHiddenAsync();
+
+        // The handoff is used up, so the same address is now a link like anyone else's.
+        await _page.GotoAsync(address);
+        await Expect(_page.Locator(".work-panel.shared")).ToContainTextAsync("Someone shared this code with you.");
+        await Expect(_page.Locator(".from-link")).ToHaveCountAsync(0);
     }
 
     [Fact]
@@ -192,7 +246,8 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
         await _page.GotoAsync($"{_book}playground.html#run={new string('1', 100_000)}");
         await Expect(_page.Locator(".pg-notice")).ToContainTextAsync("This link is too large to open.");
 
-        await Button("Crash paris").ClickAsync();
+        await Node("paris").ClickAsync();
+        await Button("Crash").ClickAsync();
         await Expect(_page.GetByRole(AriaRole.Log)).ToContainTextAsync("paris crashes.");
     }
 
@@ -234,6 +289,33 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
         new() { ViewportSize = new() { Width = 390, Height = 844 }, HasTouch = true, IsMobile = true };
 
     private ILocator Button(string name) => _page.GetByRole(AriaRole.Button, new() { Name = name });
+
+    private ILocator Node(string name) => _page.Locator($"[data-node={name}]");
+
+    private async Task AssertDemoAsync(BrowserNewContextOptions options)
+    {
+        await OpenAsync("index.html", options);
+        await Expect(_page.Locator(".pg-node .value")).ToHaveTextAsync(["1 book", "1 book", "1 book"]);
+        Assert.DoesNotContain(_downloads, url => url.Contains("/live/", StringComparison.Ordinal));
+        await AssertFirstScreenAsync();
+
+        foreach (var step in new[] { "Cut tokyo off", "Ann writes to paris", "Bob reads from tokyo" })
+            await Button(step).ClickAsync();
+
+        await Expect(_page.Locator(".pg-plain-verdict")).ToContainTextAsync("Bob's read returned “1 book”");
+        await Expect(_page.Locator(".pg-node .value")).ToHaveTextAsync(["2 books", "1 book", "2 books"]);
+        await Expect(_page.Locator(".pg-client .value")).ToHaveTextAsync(["2 books", "1 book"]);
+        await Expect(_page.Locator(".pg-play")).ToHaveTextAsync("Play");
+        await Expect(_page.GetByText("Next mission"))
+            .ToHaveAttributeAsync("href", "playground.html#mission=unavailable");
+        await AssertFirstScreenAsync();
+    }
+
+    private async Task AssertFirstScreenAsync()
+    {
+        foreach (var part in new[] { "h1", ".start", ".routes", ".pg-steps", ".pg-stage", ".pg-plain-verdict" })
+            await Expect(_page.Locator(part)).ToBeInViewportAsync(new() { Ratio = 0.99f });
+    }
 
     /// <summary>Reaches a control with the Tab key alone, and presses a key there.</summary>
     private async Task PressAsync(ILocator control, string key = "Enter")

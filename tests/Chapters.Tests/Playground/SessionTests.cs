@@ -13,14 +13,17 @@ public sealed class SessionTests
 
         var frame = host.Do("advance", "1000");
 
-        Assert.Equal((340, true), (frame.Clock.NowMs, frame.Clock.ShouldPause));
-        RequestView[] evidence =
+        Assert.Equal(340, frame.Clock.NowMs);
+        Assert.Contains("the checker found a read", frame.Clock.PauseReason);
+        (string, string, string, int, int?)[] evidence =
         [
-            new("Ann", "Ann writes cart = 1 book through paris", "acknowledged", "ok", 0, 40),
-            new("Ann", "Ann writes cart = 2 books through paris", "acknowledged", "ok", 200, 240),
-            new("Bob", "Bob reads cart through tokyo", "1 book", "stale", 300, 340),
+            ("Ann writes cart = 1 book to paris", "acknowledged", "ok", 0, 40),
+            ("Ann writes cart = 2 books to paris", "acknowledged", "ok", 200, 240),
+            ("Bob reads cart from tokyo", "1 book", "stale", 300, 340),
         ];
-        Assert.Equal(evidence, frame.Verdict.Evidence);
+        Assert.Equal(
+            evidence,
+            frame.Verdict.Evidence.Select(one => (one.Summary, one.Outcome, one.Status, one.StartMs, one.EndMs)));
         Assert.Equal(1000, host.Do("advance", "1000").Clock.NowMs);
     }
 
@@ -134,7 +137,7 @@ public sealed class SessionTests
             session.Act(new PlayerAction("restore", "paris", "tokyo"));
         }
 
-        Assert.True(session.Advance(int.MaxValue));
+        Assert.Contains("time limit", session.Advance(int.MaxValue));
         var host = Play.Open(ShareLink.Write(session.Recording));
 
         Assert.Equal(Recording.MaxMs, host.Session.World.NowMs);

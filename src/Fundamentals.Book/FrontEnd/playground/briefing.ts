@@ -1,8 +1,11 @@
 // The panel next to the stage: a mission with its goals and help, or a preset with its settings.
-import { button, type Content, element } from "../dom";
+import { type Content, element } from "../dom";
 import type { Catalog, Frame, Mission, Preset } from "./contract";
+import { outcomeOf } from "./outcome";
 import type { Player } from "./player";
+import { solvedMissions } from "./solved";
 import { type View, whenChanged } from "./view";
+import { Walkthrough } from "./walkthrough";
 
 const MAX_NODES = 5;
 const MAX_SEED = 999_999;
@@ -11,6 +14,8 @@ type Setup = Frame["setup"];
 
 export class Briefing implements View {
   readonly root = element("section", { className: "pg-briefing" });
+  /** What grows or unfolds is apart from the rest, so that on a phone it doesn't push the stage down. */
+  readonly help = element("div", { className: "pg-help" });
 
   #showProgress: ((frame: Frame) => void) | undefined;
   #setup: Setup | undefined;
@@ -18,15 +23,14 @@ export class Briefing implements View {
   readonly #show = whenChanged<[string, string | undefined]>(([presetId, missionId]) => {
     const preset = this.catalog.presets.find(({ id }) => id === presetId)!;
     const mission = this.catalog.missions.find(({ id }) => id === missionId);
-    this.root.replaceChildren(...mission ? this.#mission(mission, preset) : this.#freePlay(preset));
+    if (mission) this.#showMission(mission, preset);
+    else this.#showFreePlay(preset);
   });
 
-  /** The compact version, on the front page, leaves out the help and links to the full page. */
   constructor(
     private readonly catalog: Catalog,
     private readonly player: Player,
     private readonly configure: (setup: string) => void,
-    private readonly isCompact: boolean,
   ) {}
 
   update(frame: Frame): void {
@@ -35,54 +39,32 @@ export class Briefing implements View {
     this.#showProgress?.(frame);
   }
 
-  #mission(mission: Mission, preset: Preset): Content[] {
-    const { missions } = this.catalog;
-    const index = missions.indexOf(mission);
+  #showMission(mission: Mission, preset: Preset): void {
+    const index = this.catalog.missions.indexOf(mission);
     const goals = mission.goals.map((text) => element("li", {}, text));
-    const steps = mission.steps.map((text, step) => button(text, () => this.player.walkTo(step + 1)));
-    const walkthrough = element("ol", { className: "pg-steps" }, ...steps.map((step) => element("li", {}, step)));
+    const walkthrough = new Walkthrough(mission, this.player);
     const outcome = element("div", { role: "status" });
-
-    const showProgress = whenChanged<[number, number, number]>(([reached, done, wanted]) => {
+    const showOutcome = whenChanged<[boolean, boolean, string[]]>(([isSolved, isOwn, solved]) =>
+      outcome.replaceChildren(...isSolved ? [outcomeOf(this.catalog, mission, isOwn, solved)] : []));
+    this.#showProgress = (frame) => {
+      const { goals: reached, isOwn } = frame.mission!;
       const isSolved = reached === goals.length;
       goals.forEach((goal, at) => goal.classList.toggle("done", at < reached));
-      steps.forEach((step, at) => {
-        step.className = at < done ? "done" : isSolved ? "" : at < wanted ? "queued" : at === Math.max(done, wanted)
-          ? "next" : "";
-        step.ariaDisabled = String(at < done || isSolved);
-      });
-      if (isSolved !== outcome.hasChildNodes()) {
-        outcome.replaceChildren(...isSolved ? [this.#lesson(mission, missions[index + 1])] : []);
-      }
-    });
-    this.#showProgress = ({ mission: progress }) =>
-      showProgress([progress!.goals, progress!.steps, this.player.wantedSteps]);
-
-    const intro = [
-      element("p", { className: "pg-label" }, `Mission ${index + 1} of ${missions.length}`),
+      walkthrough.update(frame);
+      showOutcome([isSolved, isOwn, isSolved ? solvedMissions() : []]);
+    };
+    this.root.replaceChildren(
+      element("p", { className: "pg-label" }, `Mission ${index + 1} of ${this.catalog.missions.length}`),
       element("h2", {}, mission.title),
       element("p", {}, mission.brief),
-    ];
-    if (this.isCompact) {
-      return [...intro, walkthrough, outcome, element("a", { href: "playground.html" }, "Open the full playground")];
-    }
-    return [
-      ...intro,
-      element("ul", { className: "pg-goals", ariaLabel: "Goals" }, ...goals),
-      ...index === 0 ? [walkthrough] : [],
+      element("ol", { className: "pg-goals", ariaLabel: "Goals" }, ...goals));
+    this.help.replaceChildren(
+      ...index === 0 ? [walkthrough.root] : [],
       outcome,
       details("Hint", element("p", {}, mission.hint)),
-      ...index > 0 ? [details("Walk me through it", walkthrough)] : [],
+      ...index > 0 ? [details("Walk me through it", walkthrough.root)] : [],
       details("About this system", ...resemblance(preset)),
-      element("p", {}, ...this.#chapterLink(mission)),
-    ];
-  }
-
-  #lesson(mission: Mission, next: Mission | undefined): HTMLElement {
-    const href = `${this.isCompact ? "playground.html" : ""}#${next ? `mission=${next.id}` : "preset=etcd"}`;
-    return element("div", { className: "pg-lesson" },
-      element("p", {}, element("strong", {}, "Solved. "), mission.lesson),
-      element("a", { className: "pg-primary", href }, next ? "Next mission" : "Free play"));
+      element("p", {}, ...this.#chapterLink(mission)));
   }
 
   #chapterLink({ chapter }: Mission): Content[] {
@@ -90,7 +72,7 @@ export class Briefing implements View {
     return [element("a", { href: `${chapter}.html` }, `Learn more in chapter ${chapter.split("-")[0]}`)];
   }
 
-  #freePlay(preset: Preset): Content[] {
+  #showFreePlay(preset: Preset): void {
     const settings = element("div", { className: "pg-settings" });
     const showSettings = whenChanged<Setup>((setup) => {
       const focused = settings.querySelector<HTMLInputElement>(":focus")?.name;
@@ -98,20 +80,19 @@ export class Briefing implements View {
       if (focused) settings.querySelector<HTMLElement>(`[name=${focused}]`)?.focus();
     });
     this.#showProgress = ({ setup }) => showSettings(setup);
-    return [
-      element("p", { className: "pg-label" }, preset.family),
-      element("h2", {}, preset.title),
-      settings,
-      ...resemblance(preset),
-    ];
+    this.root.replaceChildren(
+      element("p", { className: "pg-label" }, preset.family), element("h2", {}, preset.title), settings);
+    this.help.replaceChildren(...resemblance(preset));
   }
 
   #settings({ preset, seed, quorum }: Setup): Content[] {
     if (quorum) {
       const { n, r, w } = quorum;
+      const terms = "Of N replicas, R must respond to a read and W to a write. ";
       const overlap = r + w > n ? "R + W > N, so every read overlaps every successful write."
         : "R + W ≤ N, so a read can miss a successful write.";
-      return [this.#size("n", n, MAX_NODES), this.#size("r", r, n), this.#size("w", w, n), element("p", {}, overlap)];
+      const sizes = [this.#size("n", n, MAX_NODES), this.#size("r", r, n), this.#size("w", w, n)];
+      return [...sizes, element("p", {}, terms + overlap)];
     }
     // Only Raft draws random numbers.
     if (!this.player.frame.nodes[0]!.state.log) return [];

@@ -10,6 +10,8 @@ const TICK_MS = 2;
 const MAX_LEAD_MS = 20;
 /** Longer than any timeout, so a cluster that has been silent for this long has nothing left to do. */
 const IDLE_MS = 600;
+/** While a client waits for a timeout and no message is moving, time passes this much faster. */
+const WAITING_SPEEDUP = 3;
 
 export interface PlayerListener {
   /** The frame or the playback state has changed. */
@@ -26,6 +28,8 @@ export class Player {
   timeMs: number;
   speed = 1;
   isPlaying = false;
+  /** Why the run stopped by itself, in words that follow "Paused because". */
+  pauseReason: string | undefined;
 
   /** An action resumes a run that paused by itself, but not one that the reader paused. */
   #isHeld = false;
@@ -58,11 +62,23 @@ export class Player {
     this.#stop();
   }
 
+  /** Pauses for a look at a message. The next action resumes the run, unless the reader had paused it. */
+  grab(): void {
+    if (this.isPlaying) this.#stop("you selected a message.");
+  }
+
+  async inspect(id: number): Promise<Reply["fields"]> {
+    this.grab();
+    return (await this.#send({ name: "inspect", argument: id }))?.fields;
+  }
+
   /** Call this for each animation frame while playing. */
   tick(elapsedMs: number): void {
     if (!this.isPlaying) return;
-    const { nowMs } = this.frame.clock;
-    this.timeMs = Math.min(this.timeMs + elapsedMs * VIRTUAL_MS_PER_REAL_MS * this.speed, nowMs + MAX_LEAD_MS);
+    const { clock: { nowMs }, messages, latest } = this.frame;
+    const isWaiting = messages.length === 0 && latest.some(({ status }) => status === "waiting");
+    const speed = this.speed * (isWaiting ? WAITING_SPEEDUP : 1);
+    this.timeMs = Math.min(this.timeMs + elapsedMs * VIRTUAL_MS_PER_REAL_MS * speed, nowMs + MAX_LEAD_MS);
     if (this.#pending === 0 && this.timeMs >= nowMs + TICK_MS) {
       void this.#send({ name: "advance", argument: Math.floor(this.timeMs) });
     }
@@ -105,18 +121,20 @@ export class Player {
   }
 
   export(): Promise<Reply | undefined> {
-    this.#stop();
+    this.#stop(this.pauseReason);
     return this.#send({ name: "export" });
   }
 
   #resume(): void {
     this.isPlaying = true;
+    this.pauseReason = undefined;
     this.#busyAtMs = this.frame.clock.nowMs;
     this.listener.change();
   }
 
-  #stop(): void {
+  #stop(reason?: string): void {
     this.isPlaying = false;
+    this.pauseReason = reason;
     this.timeMs = this.frame.clock.nowMs;
     this.listener.change();
   }
@@ -144,11 +162,13 @@ export class Player {
   }
 
   #show(frame: Frame, command: Command): void {
-    const { nowMs, endMs, shouldPause } = frame.clock;
+    const { nowMs, endMs, pauseReason } = frame.clock;
     const isQuiet = frame.messages.length === 0 && frame.latest.every(({ status }) => status !== "waiting");
     if (!isQuiet || nowMs < endMs) this.#busyAtMs = nowMs;
     const isWalking = frame.mission?.nextAction !== undefined && frame.mission.steps < this.#wantedSteps;
-    if ((shouldPause && !isWalking) || nowMs - this.#busyAtMs > IDLE_MS) this.isPlaying = false;
+    const isIdle = this.isPlaying && nowMs - this.#busyAtMs > IDLE_MS;
+    const reason = pauseReason && !isWalking ? pauseReason : isIdle ? "nothing more happens until you act." : undefined;
+    if (reason) [this.isPlaying, this.pauseReason] = [false, reason];
     if (!this.isPlaying || (command.name !== "advance" && command.name !== "act")) this.timeMs = nowMs;
     this.frame = frame;
     this.listener.frame(frame, command);

@@ -1,17 +1,21 @@
 // Puts the playground together. Its root element has data-state: idle, loading, ready or failed.
 import { button, element } from "../dom";
 import { Briefing } from "./briefing";
-import { NetworkControls, NodeControls } from "./cluster-controls";
 import type { Catalog, Command, Frame } from "./contract";
+import { Demo } from "./demo";
 import { EventLog } from "./event-log";
+import { Menu } from "./menu";
 import { saveForOffline } from "./offline";
 import { PlaybackControls } from "./playback-controls";
 import { Player, type PlayerListener } from "./player";
+import { RaftLogs } from "./raft-logs";
 import { Simulator } from "./simulator";
+import { saveIfSolved } from "./solved";
 import { Stage } from "./stage";
+import { Status } from "./status";
 import { Toolbar } from "./toolbar";
 import { VerdictView } from "./verdict";
-import { prefersReducedMotion, setText, type View } from "./view";
+import { prefersReducedMotion, type View } from "./view";
 
 /** After a longer gap, as in a background tab, the run continues where it was instead of catching up. */
 const LONGEST_FRAME_MS = 100;
@@ -19,35 +23,33 @@ const LONGEST_FRAME_MS = 100;
 export class Playground implements PlayerListener {
   readonly #simulator = new Simulator();
   readonly #player: Player;
-  readonly #stage = new Stage((action) => this.#act(action));
+  readonly #stage: Stage;
   readonly #log: EventLog;
   readonly #views: View[];
   readonly #notice = element("div", { className: "pg-notice", role: "alert" });
-  readonly #caption = element("p", { className: "pg-caption" });
   #isAnimating = false;
 
   /** The compact version, on the front page, has the first mission and downloads nothing until the reader uses it. */
-  constructor(private readonly root: HTMLElement, catalog: Catalog, isCompact: boolean) {
+  constructor(private readonly root: HTMLElement, private readonly catalog: Catalog, isCompact: boolean) {
     const player = this.#player = new Player(this.#simulator, catalog.first, this);
-    const configure = (argument: string): void => void this.#start({ name: "configure", argument });
-    const briefing = new Briefing(catalog, player, configure, isCompact);
-    const playback = new PlaybackControls(player, () => void this.#start({ name: "restart" }), isCompact);
-    const verdict = new VerdictView();
+    const act = (action: string): void => this.#act(action);
+    const menu = new Menu(player, act);
+    const playback = new PlaybackControls(player, act, () => void this.#start({ name: "restart" }), isCompact);
+    const status = new Status(player, () => root.dataset.state === "loading", isCompact);
+    this.#stage = new Stage({ act, select: (target) => void menu.open(target), grab: () => player.grab() }, isCompact);
     this.#log = new EventLog(!isCompact);
-    this.#views = [briefing, this.#stage, playback, verdict];
-    const scene = element("div", { className: "pg-scene" }, this.#stage.root, this.#caption, playback.root);
-    root.replaceChildren(this.#notice, briefing.root, scene, verdict.root, this.#log.root);
+    this.#views = [this.#stage, menu, playback, status];
+    const picture = element("div", { className: "pg-picture" }, this.#stage.root, menu.root);
     root.dataset.state = "idle";
+    if (isCompact) this.#showDemo(picture, playback.root, status.root);
+    else this.#showPage(element("div", { className: "pg-scene" }, playback.root, picture, status.root));
     this.change();
-    if (isCompact) this.#loadOnDemand(briefing.root);
-    else this.#addControls(catalog, scene);
   }
 
   change(): void {
     const { frame, isPlaying, timeMs } = this.#player;
     if (isPlaying && this.root.dataset.state === "idle") this.root.dataset.state = "loading";
     for (const view of this.#views) view.update(frame);
-    setText(this.#caption, this.root.dataset.state === "loading" ? "Starting the simulator…" : captionOf(frame));
     this.#stage.animate(timeMs, isPlaying);
     if (isPlaying && !this.#isAnimating) this.#animate(performance.now());
   }
@@ -57,9 +59,8 @@ export class Playground implements PlayerListener {
     this.root.dataset.state = "ready";
     if (command.name !== "advance") this.#notice.replaceChildren();
     this.#log.add(frame);
-    if (command.name === "advance" && frame.clock.nowMs >= frame.clock.limitMs) {
-      this.refused("This run has reached its time limit. You can still share it, rewind it or start over.");
-    }
+    // The last goal is always reached with a new line in the log.
+    if (frame.log.length > 0) saveIfSolved(this.catalog, frame);
   }
 
   refused(message: string): void {
@@ -72,24 +73,35 @@ export class Playground implements PlayerListener {
       element("p", {}, `The simulator has stopped. ${message}`), button("Reload", () => location.reload()));
   }
 
-  #loadOnDemand(briefing: HTMLElement): void {
+  #showDemo(picture: HTMLElement, playback: HTMLElement, status: HTMLElement): void {
+    const demo = new Demo(this.catalog, this.#player);
+    this.#views.push(demo);
+    playback.append(element("a", { href: "playground.html" }, "Full playground"));
+    this.root.replaceChildren(this.#notice, demo.root, picture, demo.verdict, playback, status, this.#log.root);
     const load = (): void => void this.#simulator.load();
-    briefing.querySelector(".pg-steps")!.addEventListener("pointerenter", load);
+    demo.root.querySelector(".pg-steps")!.addEventListener("pointerenter", load);
     this.root.addEventListener("focusin", load);
   }
 
-  #addControls(catalog: Catalog, scene: HTMLElement): void {
-    const act = (action: string): void => this.#act(action);
-    const toolbar = new Toolbar(catalog, this.#player);
-    const controls = [new NodeControls(act), new NetworkControls(act, this.#player)];
-    this.#views.push(toolbar, ...controls);
-    this.root.prepend(element("header", {}, element("h1", {}, "Playground"), toolbar.root));
-    scene.after(element("div", { className: "pg-controls" }, ...controls.map(({ root }) => root)));
+  #showPage(scene: HTMLElement): void {
+    const configure = (argument: string): void => void this.#start({ name: "configure", argument });
+    const toolbar = new Toolbar(this.catalog, this.#player);
+    const briefing = new Briefing(this.catalog, this.#player, configure);
+    const [verdict, logs] = [new VerdictView(), new RaftLogs()];
+    this.#views.push(toolbar, briefing, verdict, logs);
+    this.root.replaceChildren(
+      element("header", {}, element("h1", {}, "Playground"), toolbar.root), this.#notice, briefing.root, scene,
+      briefing.help, element("div", { className: "pg-side" }, verdict.root, logs.root, this.#log.root));
 
     // Other fragments, such as the skip link's, are IDs on the page.
     const isLink = (): boolean => location.hash.includes("=");
     const open = (): void => void this.#start({ name: "open", argument: isLink() ? location.hash.slice(1) : "" });
-    addEventListener("hashchange", () => { if (isLink() || location.hash === "") open(); });
+    addEventListener("hashchange", () => {
+      if (!isLink() && location.hash !== "") return;
+      // On a phone, the link to the next mission is far below its brief.
+      scrollTo(0, 0);
+      open();
+    });
     this.root.dataset.state = "loading";
     this.root.classList.toggle("opening", isLink());
     open();
@@ -119,9 +131,4 @@ export class Playground implements PlayerListener {
       this.#animate(now);
     });
   }
-}
-
-function captionOf({ ring, nodes }: Frame): string {
-  const clicks = `Click a node to crash it${ring ? "" : ", a link to slow it,"} or a message to drop it.`;
-  return nodes[0]!.state.log ? `${clicks} Squares are log entries with their term, filled once committed.` : clicks;
 }

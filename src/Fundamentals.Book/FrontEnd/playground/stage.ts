@@ -1,79 +1,124 @@
-// The picture of the cluster. Everything that can be clicked here also has a button, for keyboards.
-import type { Frame, Packet } from "./contract";
-import { between, type Box, HEIGHT, layOut, type Point, translate, WIDTH } from "./layout";
-import { clientShape, linkShape, monitorShape, nodeShape, ringShape } from "./shapes";
-import { type Act, isSlow, pairsOf, prefersReducedMotion, svg, type View, whenChanged } from "./view";
+// The picture of the cluster. Its nodes, keys and messages are buttons that open a menu.
+import type { ClusterNode, Frame, Timer } from "./contract";
+import { between, type Box, grow, type Layout, layOut, onRing, translate, WIDTH } from "./layout";
+import {
+  clientShape, keyShape, linkShape, monitorShape, nodeShape, PILL_HEIGHT, pillWidth, rectangle, ringShape,
+  stripePatterns, timerShape,
+} from "./shapes";
+import { Traffic } from "./traffic";
+import { type Act, clamp, colorsByVersion, isSlow, pairsOf, svg, type View, whenChanged } from "./view";
 
-const LONGEST_LABEL = 22;
-
-const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(value, max));
-
-/** One part of the picture, redrawn only when its own data changes so that a click on it isn't interrupted. */
+/** One part of the picture. Its root stays while its content is redrawn, so it keeps the focus and a click. */
 interface Layer {
   root: SVGElement;
-  render(data: unknown): void;
-  draw: () => SVGElement;
+  content: SVGElement;
+  shownData?: string;
+}
+
+export interface StageListener {
+  act: Act;
+  /** Opens the menu for an element with a data-node, data-key or data-message. */
+  select(target: SVGElement): void;
+  /** The pointer is down on a message. */
+  grab(): void;
 }
 
 export class Stage implements View {
-  readonly root = svg("svg", { class: "pg-stage", viewBox: `0 0 ${WIDTH} ${HEIGHT}`, role: "img" });
+  readonly root = svg("svg", { class: "pg-stage", role: "group", "aria-label": "The cluster" });
 
-  readonly #scene = this.root.appendChild(svg("g"));
-  readonly #traffic = this.root.appendChild(svg("g"));
+  readonly #traffic = new Traffic();
+  readonly #wires = svg("g", { "aria-hidden": "true" });
+  readonly #parts = svg("g");
   readonly #layers = new Map<string, Layer>();
-  readonly #packets = new Map<string, { packet: Packet; shape: SVGElement }>();
-  readonly #clear = whenChanged<Frame["setup"]>(() => {
-    this.#layers.clear();
-    this.#scene.replaceChildren();
-  });
-  #boxes = new Map<string, Box>();
+  readonly #timers = new Map<string, { shape: SVGElement; timer?: Timer }>();
+  #grabbed: SVGElement | null = null;
+  #layout!: Layout;
+  #obstacles: Box[] = [];
 
-  constructor(act: Act) {
-    this.root.addEventListener("click", ({ target }) => {
-      const action = (target as Element).closest<SVGElement>("[data-action]")?.dataset.action;
-      if (action) act(action);
+  readonly #reset = whenChanged<Frame["setup"]>(() => {
+    this.#layers.clear();
+    this.#timers.clear();
+    this.#wires.replaceChildren();
+    this.#parts.replaceChildren();
+    this.root.setAttribute("viewBox", `0 0 ${WIDTH} ${this.#layout.height}`);
+  });
+
+  constructor(private readonly listener: StageListener, private readonly isCompact: boolean) {
+    // Messages pass behind the nodes, so they never hide a name or a value.
+    this.root.append(stripePatterns(), this.#wires, this.#traffic.root, this.#parts);
+    // A moving message is no longer under the pointer when the click ends.
+    this.root.addEventListener("pointerdown", ({ target }) => {
+      this.#grabbed = (target as Element).closest("[data-message]");
+      if (this.#grabbed) listener.grab();
+    });
+    this.root.addEventListener("click", ({ target }) => this.#activate(this.#grabbed ?? target as Element));
+    this.root.addEventListener("keydown", (event) => {
+      if (event.key !== "Enter" && event.key !== " ") return;
+      event.preventDefault();
+      this.#activate(event.target as Element);
     });
   }
 
   update(frame: Frame): void {
-    this.#clear(frame.setup);
-    this.#boxes = layOut(frame);
-    const { nodes, ring, latest, setup } = frame;
-    const names = nodes.map(({ name }) => name);
-    this.root.ariaLabel = `Diagram of the cluster. ${nodes.map(({ name, isDown, state }) =>
-      `${name}: ${isDown ? "crashed" : state.role}, ${state.value}.`).join(" ")}`;
-
-    if (ring) this.#show("ring", ring, () => ringShape(ring, names));
+    const { nodes, ring, setup } = frame;
+    const byVersion = colorsByVersion(frame);
+    this.#layout = layOut(frame, this.isCompact);
+    this.#obstacles = this.#findObstacles(frame);
+    this.#reset(setup);
+    if (ring) this.#showRing(frame);
     else this.#showLinks(frame);
-    if (setup.hasMonitor) this.#show("monitor", null, () => monitorShape(this.#box("monitor")));
-    nodes.forEach((node, index) =>
-      this.#show(node.name, node, () => nodeShape(node, this.#box(node.name), ring && index)));
+    if (setup.hasMonitor) this.#showPart("monitor", null, monitorShape);
+    nodes.forEach((node, index) => this.#showNode(node, ring && index));
     for (const name of ["Ann", "Bob"]) {
-      const request = latest.find(({ person }) => person === name);
-      this.#show(name, request, () => clientShape(name, this.#box(name), request));
+      const request = frame.latest.find(({ person }) => person === name);
+      const { root } = this.#showPart(name, request, (box) => clientShape(name, box, byVersion, request));
+      this.#showTimer(name, root, request?.timer);
     }
-    this.#showPackets(frame.messages);
+    this.#showClientLinks(frame);
+    this.#traffic.update(frame.messages, byVersion);
   }
 
-  /**
-   * Moves the messages to where they are at a time. While paused they keep clear of the nodes, where they can be read
-   * and clicked. With reduced motion they stay in the middle of their link.
-   */
   animate(timeMs: number, isPlaying: boolean): void {
-    const margin = prefersReducedMotion() ? 0.5 : isPlaying ? 0 : 0.3;
-    const labels: Point[] = [];
-    for (const { packet, shape } of this.#packets.values()) {
-      const { from, to, sentMs, arrivesMs, lostMs = Infinity, isRoutine } = packet;
-      const share = clamp((Math.min(timeMs, lostMs) - sentMs) / (arrivesMs - sentMs), margin, 1 - margin);
-      const point = between(this.#box(from), this.#box(to), share, 6);
-      // Labels would cover the nodes at either end of a link, and each other.
-      const hasLabel = !isRoutine && share > 0.2 && share < 0.85
-        && labels.every(({ x, y }) => Math.abs(x - point.x) > 130 || Math.abs(y - point.y) > 18);
-      if (hasLabel) labels.push(point);
-      shape.setAttribute("transform", translate(point));
-      shape.setAttribute("opacity", timeMs >= lostMs ? "1" : clamp(share * 8, 0.3, 1).toFixed(2));
-      shape.classList.toggle("labeled", hasLabel);
-      shape.classList.toggle("lost", timeMs >= lostMs);
+    this.#traffic.animate(timeMs, isPlaying, this.#layout, this.#obstacles);
+    for (const { shape, timer } of this.#timers.values()) {
+      shape.setAttribute("stroke-dasharray", `${timer ? shareLeft(timer, timeMs).toFixed(3) : 0} 2`);
+    }
+  }
+
+  #activate(target: Element): void {
+    this.#grabbed = null;
+    const chosen = target.closest<SVGElement>("[data-action], [role=button]");
+    if (chosen?.dataset.action) this.listener.act(chosen.dataset.action);
+    else if (chosen) this.listener.select(chosen);
+  }
+
+  /** What a label must not cover: every part with the pills on its edges, and the marks on links and rings. */
+  #findObstacles({ slowLinks, ring, nodes }: Frame): Box[] {
+    const parts = [...this.#layout.boxes].map(([name, box]) => nodes.some((node) => node.name === name)
+      ? { ...box, width: box.width + (box.isRound ? 20 : 4), height: box.height + PILL_HEIGHT + 10 }
+      : grow(box, 3));
+    const badges = slowLinks.map(([one, other]) =>
+      ({ ...between(this.#box(one), this.#box(other), 0.5), width: pillWidth("slow"), height: PILL_HEIGHT }));
+    const keys = ring?.keys.map(({ position }) => ({ ...onRing(position), width: 16, height: 16 })) ?? [];
+    return [...parts, ...badges, ...keys];
+  }
+
+  #showNode(node: ClusterNode, ringIndex: number | undefined): void {
+    const { name, isDown, isPartitioned, isStale, state: { timer, role, value, term } } = node;
+    const drawn = { ...node, state: { ...node.state, timer: undefined } };
+    const layer = this.#showPart(name, drawn, (box) => nodeShape(node, box, ringIndex));
+    const facts = [isDown ? "crashed" : role, term && `term ${term}`, isPartitioned && "cut off", value,
+      isStale && "out of date"];
+    this.#makeButton(layer, "node", name, `${name}: ${facts.filter(Boolean).join(", ")}`);
+    this.#showTimer(name, layer.root, timer);
+  }
+
+  #showRing({ ring, nodes }: Frame): void {
+    const names = nodes.map(({ name }) => name);
+    this.#show(this.#wires, "ring", ring, () => ringShape(ring!, names));
+    for (const key of ring!.keys) {
+      const layer = this.#showPart(key.key, key, (box) => keyShape(key, box, names.indexOf(key.owner)));
+      this.#makeButton(layer, "key", key.key, `Key ${key.key}: ${key.value ?? "missing"} on ${key.owner}`);
     }
   }
 
@@ -82,53 +127,61 @@ export class Stage implements View {
       const slow = isSlow(frame, one.name, other.name);
       const state = one.isPartitioned !== other.isPartitioned ? "cut" : slow ? "slow" : "normal";
       const action = state === "cut" ? undefined : `${slow ? "restore" : "slow"}.${one.name}.${other.name}`;
-      this.#show(`${one.name} ${other.name}`, state,
+      this.#show(this.#wires, `${one.name} ${other.name}`, state,
         () => linkShape(this.#box(one.name), this.#box(other.name), state, action));
     }
     for (const { name, isPartitioned } of frame.setup.hasMonitor ? frame.nodes : []) {
-      this.#show(`monitor ${name}`, isPartitioned,
+      this.#show(this.#wires, `monitor ${name}`, isPartitioned,
         () => linkShape(this.#box("monitor"), this.#box(name), isPartitioned ? "cut" : "normal"));
     }
   }
 
-  #showPackets(messages: readonly Packet[]): void {
-    // After a rewind, the same ID can belong to another message.
-    const current = new Map(messages.map((packet) => [`${packet.id} ${packet.label}`, packet]));
-    for (const [key, { shape }] of this.#packets) {
-      if (current.has(key)) continue;
-      shape.remove();
-      this.#packets.delete(key);
-    }
-    for (const [key, packet] of current) {
-      const shape = this.#packets.get(key)?.shape ?? this.#traffic.appendChild(packetShape(packet));
-      this.#packets.set(key, { packet, shape });
+  /** Ties each person to the node of their latest request. */
+  #showClientLinks({ latest }: Frame): void {
+    for (const name of ["Ann", "Bob"]) {
+      const node = latest.find(({ person }) => person === name)?.node;
+      this.#show(this.#wires, `${name} link`, node,
+        () => node ? linkShape(this.#box(name), this.#box(node), "client") : svg("g"));
     }
   }
 
-  #show(name: string, data: unknown, draw: () => SVGElement): void {
-    const layer: Layer = this.#layers.get(name) ?? {
-      root: this.#scene.appendChild(svg("g")),
-      render: whenChanged(() => layer.root.replaceChildren(layer.draw())),
-      draw,
-    };
-    this.#layers.set(name, layer);
-    layer.draw = draw;
-    layer.render(data);
+  #showTimer(name: string, parent: SVGElement, timer: Timer | undefined): void {
+    const shape = this.#timers.get(name)?.shape ?? parent.insertBefore(timerShape(this.#box(name)), parent.firstChild);
+    this.#timers.set(name, { shape, timer });
+  }
+
+  #makeButton({ root }: Layer, kind: "node" | "key", name: string, description: string): void {
+    if (root.ariaLabel !== description) root.ariaLabel = description;
+    if (root.role) return;
+    Object.assign(root, { role: "button", ariaHasPopup: "dialog", tabIndex: 0 });
+    root.dataset[kind] = name;
+    root.append(rectangle(grow(this.#box(name), 4), 10, "target"));
+  }
+
+  #showPart(name: string, data: unknown, draw: (box: Box) => SVGElement): Layer {
+    const isNew = !this.#layers.has(name);
+    const layer = this.#show(this.#parts, name, data, () => draw(this.#box(name)));
+    if (isNew) layer.root.setAttribute("transform", translate(this.#box(name)));
+    return layer;
+  }
+
+  #show(parent: SVGElement, name: string, data: unknown, draw: () => SVGElement): Layer {
+    let layer = this.#layers.get(name);
+    if (!layer) {
+      const root = parent.appendChild(svg("g"));
+      this.#layers.set(name, layer = { root, content: root.appendChild(svg("g")) });
+    }
+    const current = JSON.stringify([data]);
+    if (current !== layer.shownData) layer.content.replaceChildren(draw());
+    layer.shownData = current;
+    return layer;
   }
 
   #box(name: string): Box {
-    return this.#boxes.get(name)!;
+    return this.#layout.boxes.get(name)!;
   }
 }
 
-function packetShape({ id, from, to, label, isRoutine }: Packet): SVGElement {
-  const isClients = [from, to].some((name) => name === "Ann" || name === "Bob");
-  const name = label.split(" (")[0]!;
-  const text = name.length > LONGEST_LABEL ? `${name.slice(0, LONGEST_LABEL - 1)}…` : name;
-  return svg("g", { class: `pg-packet${isClients ? " request" : ""}`, "data-action": `drop.${id}` },
-    svg("title", {}, `Drop “${label}”`),
-    svg("circle", { class: "target", r: 17 }),
-    svg("circle", { class: "dot", r: isRoutine ? 4 : 7 }),
-    svg("path", { d: "M-6-6L6 6M-6 6L6-6" }),
-    svg("text", { y: -13 }, text));
+function shareLeft({ setMs, dueMs, from, to }: Timer, timeMs: number): number {
+  return from + (to - from) * clamp((timeMs - setMs) / (dueMs - setMs || 1), 0, 1);
 }

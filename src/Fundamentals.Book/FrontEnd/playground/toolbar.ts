@@ -1,9 +1,11 @@
-// The menu of missions and presets, and the Share and Open as code dialogs.
+// The list of missions, the menu of presets, and the Share and Open as code dialogs.
 import { button, type Content, element } from "../dom";
+import { Handoff } from "../saved-work/data/handoff";
 import { encodeLink, LinkError } from "../saved-work/data/link";
 import type { Catalog, Frame } from "./contract";
 import type { Player } from "./player";
-import { type View, whenChanged } from "./view";
+import { solvedMissions } from "./solved";
+import { classes, type View, whenChanged } from "./view";
 
 /** The code opens as an added cell below this chapter's setup cell. */
 const HOST_CHAPTER = "00-start-here";
@@ -12,25 +14,41 @@ const HOST_CELL = "setup";
 export class Toolbar implements View {
   readonly root = element("div", { className: "pg-toolbar" });
 
-  readonly #menu = element("select", { ariaLabel: "Mission or system" });
+  readonly #missions: HTMLAnchorElement[];
+  readonly #menu = element("select", { ariaLabel: "Free play" }, new Option("Free play…", ""));
   readonly #dialog = element("dialog", { className: "pg-dialog" });
-  readonly #select = whenChanged<string>((value) => { this.#menu.value = value; });
+  readonly #select = whenChanged<[string, string | undefined]>(([preset, mission]) => {
+    this.#menu.value = mission ? "" : `preset=${preset}`;
+    this.#missions.forEach((link, at) => { link.ariaCurrent = String(this.catalog.missions[at]!.id === mission); });
+  });
 
   constructor(private readonly catalog: Catalog, private readonly player: Player) {
     const { missions, presets } = catalog;
-    this.#menu.append(
-      element("optgroup", { label: "Missions" },
-        ...missions.map(({ id, title }, index) => new Option(`${index + 1}. ${title}`, `mission=${id}`))),
-      ...[...new Set(presets.map(({ family }) => family))].map((name) =>
-        element("optgroup", { label: `Free play: ${name}` }, ...presets.filter(({ family }) => family === name)
-          .map(({ id, title }) => new Option(title, `preset=${id}`)))));
+    this.#missions = missions.map(({ id, title }, index) =>
+      element("a", { href: `#mission=${id}`, title }, String(index + 1)));
+    this.#menu.options[0]!.disabled = true;
+    this.#menu.append(...[...new Set(presets.map(({ family }) => family))].map((name) =>
+      element("optgroup", { label: name }, ...presets.filter(({ family }) => family === name)
+        .map(({ id, title }) => new Option(title, `preset=${id}`)))));
     this.#menu.addEventListener("change", () => { location.hash = this.#menu.value; });
-    this.root.append(this.#menu, button("Share", () => void this.#share()),
-      button("Open as code", () => void this.#openAsCode()), this.#dialog);
+    const label = element("span", { className: "pg-label" }, "Missions");
+    this.root.append(element("nav", { className: "pg-missions", ariaLabel: "Missions" }, label, ...this.#missions),
+      this.#menu, button("Share", () => void this.#share()), button("Open as code", () => void this.#openAsCode()),
+      this.#dialog);
+    window.book.work.store.onChange(() => this.#showSolved());
+    this.#showSolved();
   }
 
   update({ setup, mission }: Frame): void {
-    this.#select(mission ? `mission=${mission.id}` : `preset=${setup.preset}`);
+    this.#select([setup.preset, mission?.id]);
+  }
+
+  #showSolved(): void {
+    const solved = solvedMissions();
+    this.catalog.missions.forEach(({ id, title }, index) => Object.assign(this.#missions[index]!, {
+      className: classes(solved.includes(id) && "solved"),
+      ariaLabel: `${index + 1}. ${title}${solved.includes(id) ? ", solved" : ""}`,
+    }));
   }
 
   async #share(): Promise<void> {
@@ -57,7 +75,10 @@ export class Toolbar implements View {
       const position = { after: HOST_CELL, order: 0 };
       const fragment = await encodeLink([{ key: "playground", code, base: "", position }]);
       const href = `${HOST_CHAPTER}.html${fragment}`;
-      return [element("a", { className: "pg-primary", href, target: "_blank" }, "Run it in the book")];
+      const link = element("a", { className: "pg-primary", href, target: "_blank" }, "Run it in the book");
+      const vouch = (): void => new Handoff(window.book.work.store.root).offer(fragment);
+      for (const type of ["click", "auxclick"]) link.addEventListener(type, vouch);
+      return [link];
     } catch (error) {
       if (!(error instanceof LinkError)) throw error;
       return [];

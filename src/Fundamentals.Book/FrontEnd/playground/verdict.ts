@@ -1,7 +1,7 @@
 // What the clients saw: the checker's result, availability, latency, and the operations behind a violation.
 import { element } from "../dom";
 import type { ClientRequest, Frame, Verdict } from "./contract";
-import { formatMs, type View, whenChanged } from "./view";
+import { colorsByVersion, formatMs, hue, type View, whenChanged } from "./view";
 
 export class VerdictView implements View {
   readonly #figures = element("dl", { className: "pg-figures" });
@@ -11,7 +11,7 @@ export class VerdictView implements View {
   readonly #showFigures = whenChanged<Verdict>(({ violation, finished, succeeded, medianMs, slowestMs }) => {
     const percent = finished ? `${Math.round(100 * succeeded / finished)}%` : "–";
     this.#figures.replaceChildren(
-      figure("Linearizable", violation ? "No" : "Yes", violation ? "violation found" : "so far",
+      figure("Linearizable", violation ? "No" : "Yes", violation ? "unlike one copy" : "like one copy",
         violation ? "bad" : "good"),
       figure("Availability", percent, `${succeeded} of ${finished} requests`, succeeded < finished ? "bad" : ""),
       figure("Median latency", medianMs ? formatMs(medianMs) : "–",
@@ -23,9 +23,11 @@ export class VerdictView implements View {
       element("p", {}, element("strong", {}, "Not linearizable. "), violation), timeline(evidence))] : []);
   });
 
-  update({ verdict }: Frame): void {
+  update(frame: Frame): void {
+    const { verdict } = frame;
+    const evidence = verdict.evidence.map((one) => colorsByVersion(frame) ? one : { ...one, version: undefined });
     this.#showFigures(verdict);
-    this.#showViolation({ violation: verdict.violation, evidence: verdict.evidence });
+    this.#showViolation({ violation: verdict.violation, evidence });
   }
 }
 
@@ -37,12 +39,14 @@ function figure(label: string, value: string, note: string, className = ""): HTM
 /** One bar per operation, from its request to its response. */
 function timeline(evidence: readonly ClientRequest[]): HTMLElement {
   const startMs = Math.min(...evidence.map((request) => request.startMs));
-  const spanMs = Math.max(...evidence.map((request) => request.endMs!)) - startMs;
+  const spanMs = Math.max(...evidence.map((request) => request.endMs ?? request.startMs)) - startMs;
   return element("ol", { className: "pg-evidence" }, ...evidence.map((request) => {
-    const bar = element("span", { className: request.status });
+    // A write that is still waiting lasts to the end.
+    const endMs = request.endMs ?? startMs + spanMs;
+    const bar = element("span", { className: `${request.status} ${hue(request.version)}` });
     bar.style.marginLeft = `${100 * (request.startMs - startMs) / spanMs}%`;
-    bar.style.width = `${100 * (request.endMs! - request.startMs) / spanMs}%`;
-    const times = `${request.startMs.toLocaleString("en-US")} to ${formatMs(request.endMs!)}`;
+    bar.style.width = `${100 * (endMs - request.startMs) / spanMs}%`;
+    const times = `${request.startMs.toLocaleString("en-US")} to ${formatMs(endMs)}`;
     return element("li", {},
       element("span", {}, `${request.summary}: `, element("strong", {}, request.outcome)),
       element("span", { className: "pg-quiet" }, ` ${times}`),

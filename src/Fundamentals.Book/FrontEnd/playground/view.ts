@@ -1,5 +1,4 @@
 // Helpers for views that are updated many times a second.
-import { button } from "../dom";
 import type { Frame } from "./contract";
 
 export interface View {
@@ -40,23 +39,15 @@ export function whenChanged<Data>(render: (data: Data) => void): (data: Data) =>
   };
 }
 
-/** A button whose label and action can change, as from Crash to Restart, while it keeps the focus. */
-export class ActionButton {
-  readonly root: HTMLButtonElement;
+export const classes = (...names: (string | false | undefined)[]): string => names.filter(Boolean).join(" ");
 
-  constructor(act: Act) {
-    this.root = button("", () => act(this.root.dataset.action!));
-  }
+/** The class for the color of a version or a term. As in the chapters' diagrams, colors repeat after five. */
+export const hue = (number: number | undefined): string => number ? `hue-${(number - 1) % 5}` : "hue-none";
 
-  /** The description completes the label for screen readers. */
-  set(label: string, description: string, action: string): this {
-    if (this.root.dataset.action === action) return this;
-    this.root.textContent = label;
-    this.root.ariaLabel = `${label} ${description}`;
-    this.root.dataset.action = action;
-    return this;
-  }
-}
+/** Color means the version, except in Raft, where it means the term, and on a ring, where it means the node. */
+export const colorsByVersion = ({ ring, nodes }: Frame): boolean => !ring && nodes[0]!.state.term === undefined;
+
+export const clamp = (value: number, min: number, max: number): number => Math.max(min, Math.min(value, max));
 
 export const formatMs = (ms: number): string => `${Math.round(ms).toLocaleString("en-US")} ms`;
 

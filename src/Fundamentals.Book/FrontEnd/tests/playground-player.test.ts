@@ -4,10 +4,10 @@ import { setImmediate as settle } from "node:timers/promises";
 import type { Frame, Reply } from "../playground/contract";
 import { Player } from "../playground/player";
 
-function frameAt(nowMs: number, changes: { shouldPause?: boolean; mission?: Frame["mission"] } = {}): Frame {
+function frameAt(nowMs: number, changes: { pauseReason?: string; mission?: Frame["mission"] } = {}): Frame {
   return {
     setup: { preset: "test", seed: 1, hasMonitor: false },
-    clock: { startMs: 0, nowMs, endMs: nowMs, limitMs: 10_000, actions: 0, shouldPause: changes.shouldPause ?? false },
+    clock: { startMs: 0, nowMs, endMs: nowMs, limitMs: 10_000, actions: 0, pauseReason: changes.pauseReason },
     nodes: [], slowLinks: [], messages: [], latest: [], logStart: 0, log: [],
     verdict: { finished: 0, succeeded: 0, evidence: [] },
     mission: changes.mission,
@@ -44,11 +44,11 @@ test("an action resumes a run that a violation paused, but not one that the read
   const { player, reply } = setUp();
   player.play();
   player.tick(100);
-  await reply(frameAt(2, { shouldPause: true }));
-  assert.deepEqual([player.isPlaying, player.timeMs], [false, 2]);
+  await reply(frameAt(2, { pauseReason: "of a violation." }));
+  assert.deepEqual([player.isPlaying, player.timeMs, player.pauseReason], [false, 2, "of a violation."]);
   void player.act("heal");
   await reply(frameAt(2));
-  assert.equal(player.isPlaying, true);
+  assert.deepEqual([player.isPlaying, player.pauseReason], [true, undefined]);
 
   player.pause();
   void player.act("heal");
@@ -64,7 +64,8 @@ test("dragging the slider replays only its first and last positions", async () =
 });
 
 test("a walkthrough step that is clicked early waits until the cluster is ready", async () => {
-  const at = (steps: number, nextAction?: string) => ({ mission: { id: "test", goals: 0, steps, nextAction } });
+  const at = (steps: number, nextAction?: string) =>
+    ({ mission: { id: "test", goals: 0, steps, nextAction, isOwn: true } });
   const { player, sent, reply } = setUp(frameAt(0, at(0, "write.paris")));
   player.walkTo(1);
   player.walkTo(2);
@@ -80,5 +81,5 @@ test("a cluster with nothing left to do stops playing", async () => {
   player.play();
   player.tick(100);
   await reply(frameAt(602));
-  assert.equal(player.isPlaying, false);
+  assert.deepEqual([player.isPlaying, player.pauseReason], [false, "nothing more happens until you act."]);
 });

@@ -1,8 +1,10 @@
 // Opens a shared link. Its code is only displayed until the reader asks to try it, and a trial has its own store.
+// The one exception is a link that the playground in this browser has just handed over, which runs at once.
 import { button, type Content, element } from "../../dom";
 import type { LiveCell } from "../../live/cell";
 import type { Notebook } from "../../live/notebook";
 import type { Runner } from "../../live/runner";
+import { Handoff } from "../data/handoff";
 import { decodeLink, LinkError, type SharedCell } from "../data/link";
 import { type CellWork, setAside } from "../data/model";
 import { Store } from "../data/store";
@@ -33,7 +35,10 @@ export class SharedCode {
     if (link === undefined) return;
     const close = button("Dismiss", () => this.#closePanel());
     try {
-      this.#showPanel(...this.#preview(await decodeLink(link), close));
+      const cells = await decodeLink(link);
+      const isOwn = new Handoff(this.session.saved.root).claim(link);
+      if (isOwn && cells.every(({ position }) => this.added.canPlace(position))) this.#runOwn(cells);
+      else this.#showPanel(...this.#preview(cells, close));
     } catch (error) {
       if (!(error instanceof LinkError)) throw error;
       this.#showPanel(element("p", { role: "alert" }, `${error.message} Your own work is unchanged.`), actions(close));
@@ -46,7 +51,7 @@ export class SharedCode {
       element("p", {}, element("strong", {}, "Someone shared this code with you."),
         " It isn't part of the book and hasn't run. Trying it doesn't change your saved work."),
       ...cells.flatMap((cell) => [element("p", {}, this.#caption(cell, usable.includes(cell))), codeBlock(cell.code)]),
-      actions(...usable.length > 0 ? [button("Try it", () => this.#start(usable))] : [], close),
+      actions(...usable.length > 0 ? [button("Try it", () => this.#tryShared(usable))] : [], close),
     ];
   }
 
@@ -61,7 +66,26 @@ export class SharedCode {
     return this.notebook.cells.find((cell) => cell.data && cell.key === key);
   }
 
-  #start(cells: readonly SharedCell[]): void {
+  #tryShared(cells: readonly SharedCell[]): void {
+    this.#start(cells, "You're trying someone else's code.",
+      "It runs when you choose Run. Your own work is safe, and nothing here is saved.");
+  }
+
+  #runOwn(cells: readonly SharedCell[]): void {
+    const cell = this.#start(cells, "This is your run from the playground.", "You can edit it and run it again.")!;
+    cell.root.classList.add("own-run");
+    let isFirstResult = true;
+    this.notebook.on("result", (finished) => {
+      if (finished !== cell || !isFirstResult) return;
+      isFirstResult = false;
+      // The code is longer than the window, so the chart would be out of sight.
+      cell.tools.scrollIntoView({ block: "start" });
+    });
+    this.runner.run(cell);
+  }
+
+  /** Returns the link's last cell. */
+  #start(cells: readonly SharedCell[], title: string, explanation: string): LiveCell | undefined {
     if (this.#trying) this.#end(false);
     const trial = new Store(undefined, this.session.saved.root);
     for (const shared of cells) {
@@ -72,11 +96,11 @@ export class SharedCode {
     this.#switchTo(trial, cells);
     this.#closePanel();
     this.#notice.replaceChildren(
-      element("p", {}, element("strong", {}, "You're trying someone else's code."),
-        " It runs when you choose Run. Your own work is safe, and nothing here is saved."),
+      element("p", {}, element("strong", {}, title), ` ${explanation}`),
       actions(button("Back to my work", () => this.#end(false)), button("Keep a copy", () => this.#end(true))));
     const target = this.notebook.cells.find(({ key }) => key === cells.at(-1)!.key);
     if (target) goTo(target);
+    return target;
   }
 
   /** Code that the reader changed during the trial is always kept, next to their own. */
