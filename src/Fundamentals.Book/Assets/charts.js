@@ -218,7 +218,7 @@
   // Draws what is in a place and not drawn yet. What is folded has no width to be drawn in.
   window.drawCharts = async (place) => {
     const charts = [place, ...place.querySelectorAll("figure.chart")].filter((chart) => chart.matches(undrawn));
-    const folded = ".folded, .deeper > details:not([open])";
+    const folded = ".folded, .offstage, .deeper > details:not([open])";
     for (const chart of charts.filter((each) => !each.closest(folded))) await drawInTurn(chart);
   };
 })();

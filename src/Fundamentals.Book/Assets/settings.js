@@ -23,9 +23,15 @@
     page.predict = own.predict ?? localStorage.getItem("predict") ?? "on";
   } catch { /* Some browsers keep nothing for files. */ }
 
+  // The presenter view hides every answer, and saves nothing. See FrontEnd/present.
+  if ("presentable" in document.currentScript.dataset) {
+    page.view = new URLSearchParams(location.search).has("present") ? "presenter" : "reader";
+    if (page.view === "presenter") page.predict = "on";
+  }
+
   window.changeSetting = (name, value) => {
     page[name] = value;
-    if (read().version > version) return;
+    if (page.view === "presenter" || read().version > version) return;
     try {
       localStorage.setItem(key, JSON.stringify({ ...read(), version, [name]: value }));
     } catch { /* Without storage, the setting applies to this page only. */ }

@@ -17,6 +17,7 @@ const bundles: Record<string, BuildOptions> = {
   // A page opened from disk can't load modules.
   "page/main": { outfile: `${assets}/page.js`, format: "iife" },
   "search/main": { outfile: `${assets}/search.js`, format: "iife" },
+  "present/main": { outfile: `${assets}/present.js`, format: "iife" },
   "live/main": { outfile: `${assets}/cells.js`, plugins: [lazyParts] },
   "editor/main": { outfile: `${assets}/editor.js` },
   "releases/main": { outfile: `${assets}/releases.js` },

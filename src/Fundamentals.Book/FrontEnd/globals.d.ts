@@ -9,6 +9,11 @@ interface Book {
   work: import("./saved-work/page/main").PageWork;
 }
 
+interface HTMLElementEventMap {
+  /** A live cell has run, because the reader asked or because another cell depends on it. */
+  cellresult: CustomEvent<{ isRequested: boolean }>;
+}
+
 interface Window {
   book: Book;
   /** Applies a setting to the page, and saves it for this copy of the book. See Assets/settings.js. */

@@ -20,7 +20,7 @@ internal static class BookAssets
     private const string OfflineFile = "offline.js";
 
     private static readonly string[] Scripts =
-        ["settings.js", "book.js", "page.js", "search.js", "charts.js", "plotly-subset.js"];
+        ["settings.js", "book.js", "page.js", "search.js", "charts.js", "plotly-subset.js", "present.js", "present.css"];
 
     private static readonly string[] LiveScripts =
         ["cells.js", "editor.js", "releases.js", "playground.js", "playground.css"];

@@ -22,9 +22,12 @@ internal sealed class ChapterCells(bool foldsAnswers = true)
     private bool _isInFold;
 
     /// <summary>Adds a cell of text.</summary>
-    public void AddText(IEnumerable<MarkdownPart> parts)
+    /// <param name="parts">The text, cut at its headings.</param>
+    /// <param name="host">What the cell tells a workshop's host. It goes with the last part.</param>
+    public void AddText(IEnumerable<MarkdownPart> parts, HostData? host = null)
     {
-        foreach (var part in parts)
+        var all = parts.ToList();
+        foreach (var (index, part) in all.Index())
         {
             var isSubheading = _isInExercise && !part.IsExercise && part.Level > _exerciseLevel;
             if (part.Slug is not null && !isSubheading)
@@ -36,7 +39,8 @@ internal sealed class ChapterCells(bool foldsAnswers = true)
                 (_isInExercise, _exerciseLevel) = (true, part.Level);
             }
 
-            _html.Append(CultureInfo.InvariantCulture, $"<div {AttributesOf(part)}>\n{html}</div>\n");
+            var forHost = index == all.Count - 1 ? host?.ToAttributes() : null;
+            _html.Append(CultureInfo.InvariantCulture, $"<div {AttributesOf(part)}{forHost}>\n{html}</div>\n");
             _prediction = part.Prediction ?? _prediction;
             _isAsked |= part.Asks && foldsAnswers;
         }

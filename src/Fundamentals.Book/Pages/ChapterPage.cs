@@ -32,10 +32,11 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
         var cells = new ChapterCells(foldsAnswers: run.Failure is null);
         foreach (var (index, cell) in run.Document.Cells.Index())
         {
+            var host = HostData.Of(cell, problems);
             if (cell.Kind == CellKind.Markdown)
-                cells.AddText(markdown.RenderParts(cell.Source, cell));
+                cells.AddText(markdown.RenderParts(cell.Source, cell), host);
             else if (cell.Kind == CellKind.Code && !string.IsNullOrWhiteSpace(cell.Source))
-                cells.AddCode(Rendered(cell, index), endsExercise: cell.HasTag(ChapterHelp.ExerciseTag));
+                cells.AddCode(Rendered(cell, index) with { Host = host }, endsExercise: cell.HasTag(ChapterHelp.ExerciseTag));
         }
 
         var body = $"""
@@ -79,7 +80,8 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
     private PageAbilities AbilitiesWith(OutputHtml outputs) =>
         (plan.Engine is not null ? PageAbilities.Live | PageAbilities.Charts : PageAbilities.None)
         | (outputs.ChartCount > 0 ? PageAbilities.Charts : PageAbilities.None)
-        | (outputs.HasCompiledCharts ? PageAbilities.CompiledCharts : PageAbilities.None);
+        | (outputs.HasCompiledCharts ? PageAbilities.CompiledCharts : PageAbilities.None)
+        | (page is { Role: PageRole.Chapter, IsRelease: false } ? PageAbilities.Present : PageAbilities.None);
 
     // What a reader may change, run and take home: the notebook without what it put out.
     private string Notebook()

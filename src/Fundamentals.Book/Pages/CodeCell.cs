@@ -31,6 +31,9 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
     /// <summary>Gets the hints and solution that follow the cell, or null if it isn't an exercise.</summary>
     public ExerciseHelp? Help { get; init; }
 
+    /// <summary>Gets its host note and time estimate.</summary>
+    public HostData? Host { get; init; }
+
     private string Name => Number is null ? "Code, not run" : string.Create(CultureInfo.InvariantCulture, $"Cell {Number}");
 
     /// <summary>Gets what scripts know a cell of a notebook by.</summary>
@@ -62,7 +65,7 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
             ? string.Empty
             : $"<div class=\"outputs{(answersQuestion ? " folded" : string.Empty)}\" role=\"group\" aria-label=\"Output of {Name}\">\n{Outputs}</div>\n";
         return $"""
-            <div class="cell" role="group"{anchor} data-key="{Html.Escape(Key)}" aria-label="{Name}">
+            <div class="cell" role="group"{anchor} data-key="{Html.Escape(Key)}" aria-label="{Name}"{Host?.ToAttributes()}>
             {label}
             {input}
             <div class="tools"></div>

@@ -18,4 +18,7 @@ internal enum PageAbilities
 
     /// <summary>It shows the playground.</summary>
     Playground = 8,
+
+    /// <summary>It has a presenter view.</summary>
+    Present = 16,
 }

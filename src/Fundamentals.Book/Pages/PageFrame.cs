@@ -45,7 +45,7 @@ internal static class PageFrame
             <title>{Html.Escape(fullTitle)}</title>
             {LinkPreview.Render(plan, title, description)}<link rel="icon" href="{Icon}">
             <link rel="stylesheet" href="{root}assets/book.css">
-            <script nonce="{nonce}" src="{root}assets/settings.js"{(abilities.HasFlag(PageAbilities.Live) ? " data-live" : string.Empty)}></script>
+            <script nonce="{nonce}" src="{root}assets/settings.js"{SettingsFlags(abilities)}></script>
             {Definitions(plan, file, root, nonce)}<script nonce="{nonce}" defer src="{root}assets/book.js"></script>
             <script nonce="{nonce}" defer src="{root}assets/page.js"></script>{(abilities.HasFlag(PageAbilities.Charts) ? Charts(root, nonce) : string.Empty)}
             {PlaygroundAssets(abilities, root, nonce)}</head>
@@ -60,6 +60,10 @@ internal static class PageFrame
 
             """.ReplaceLineEndings("\n");
     }
+
+    private static string SettingsFlags(PageAbilities abilities) =>
+        (abilities.HasFlag(PageAbilities.Present) ? " data-presentable" : string.Empty)
+        + (abilities.HasFlag(PageAbilities.Live) ? " data-live" : string.Empty);
 
     private static string PlaygroundLink(BookPlan plan, string file) => plan.HasPlayground
         ? $"<a class=\"play\" href=\"{plan.Address(file, PlaygroundPage.File)}\">Playground</a>\n"

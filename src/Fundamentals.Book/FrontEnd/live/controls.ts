@@ -17,6 +17,7 @@ export function addRunControls(notebook: Notebook, runner: Runner): void {
   // A folded cell can fail out of sight, when it runs because another cell depends on it.
   notebook.on("result", (cell, { ok, unsupported }) => {
     if (!ok && !unsupported) openAround(cell.codeBlock);
+    cell.root.dispatchEvent(new CustomEvent("cellresult", { bubbles: true, detail: { isRequested: cell.isQueued } }));
   });
   document.addEventListener("focusin", ({ target }) => {
     if ((target as Element).closest(".cm-editor, .guess")) runner.warmUp();

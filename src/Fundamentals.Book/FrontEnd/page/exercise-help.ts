@@ -27,5 +27,7 @@ for (const help of document.querySelectorAll(".exercise-help")) {
   const solution = help.querySelector<HTMLElement>(".solution");
   const buttons = element("div", { className: "help-buttons" }, hintButton(hints));
   if (solution) buttons.append(solutionButton(solution));
+  const minutes = help.closest(".exercise")?.querySelector<HTMLElement>(".cell[data-minutes]")?.dataset.minutes;
+  if (minutes) buttons.append(element("span", { className: "estimate" }, `About ${minutes} min`));
   help.prepend(buttons, element("div", { ariaLive: "polite" }, ...hints));
 }

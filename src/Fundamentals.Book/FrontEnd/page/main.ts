@@ -5,6 +5,7 @@ import { addPhoneCharts } from "./charts/setup";
 import { addFolds } from "./folds";
 import { addDefinitions } from "./glossary/setup";
 import { followLinks } from "./link-target";
+import { addPresentLink, isPresenting, loadPresenterView } from "./presenting";
 import { addQuestions } from "./questions";
 import { addSearch } from "./search/setup";
 import "./debugger/main";
@@ -12,10 +13,15 @@ import "./exercise-help";
 import "./stepper/main";
 import "./guesses/main";
 
-addSearch();
-addQuestions();
-addFolds();
-addDefinitions();
+if (isPresenting) {
+  void loadPresenterView();
+} else {
+  addPresentLink();
+  addSearch();
+  addQuestions();
+  addFolds();
+  addDefinitions();
+  followLinks();
+}
 addPhoneCharts();
-followLinks();
 window.plotlyFor = plotlyFor;

@@ -6,8 +6,14 @@ import { causalPast, type Figure, spaceTimeDataOf, type Timeline, timelineOf } f
 
 const intervalsMs = { slow: 3200, normal: 1600, fast: 700 };
 
+/** The `.story` element, through which the presenter view drives its stepper. */
+export interface StepperControls extends HTMLElement {
+  stepper: Stepper;
+}
+
 class Stepper {
-  readonly controls = element("div", { className: "story", role: "group", ariaLabel: "Step through the diagram" });
+  readonly controls: StepperControls = Object.assign(
+    element("div", { className: "story", role: "group", ariaLabel: "Step through the diagram" }), { stepper: this });
 
   readonly #caption = element("p", { ariaLive: "polite" });
   readonly #speed = element("select", { ariaLabel: "Speed" });
@@ -46,10 +52,18 @@ class Stepper {
   }
 
   #move(by: 1 | -1): void {
+    this.show((this.#position + by + this.count) % this.count);
+  }
+
+  /** How many positions there are, including the whole diagram. */
+  get count(): number {
     // A page has many diagrams, and most are never stepped through.
-    const { steps } = this.#timeline ??= timelineOf(this.figure, this.data);
-    this.#position = (this.#position + by + steps.length + 1) % (steps.length + 1);
-    const step = steps[this.#position - 1];
+    return (this.#timeline ??= timelineOf(this.figure, this.data)).steps.length + 1;
+  }
+
+  show(position: number): void {
+    this.#position = position;
+    const step = this.#timeline?.steps[position - 1];
     if (step) {
       const legend = element("span", {}, `Highlighted: the messages that could have influenced ${step.node}.`);
       this.#caption.replaceChildren(element("strong", {}, step.time), ` ${step.actions.join("; ")}. `, legend);

@@ -1,7 +1,9 @@
 // Opens the reader's saved work on every page, and shares it with the other scripts as `window.book.work`.
 import { required } from "../../dom";
+import { isPresenting, throwawayStorage } from "../../page/presenting";
 import { migratePage, pageOf } from "../data/migration";
 import { merge } from "../data/model";
+import type { Backend } from "../data/records";
 import { Store } from "../data/store";
 import { readWorkData } from "../ui";
 import { followReading } from "./bookmark";
@@ -51,7 +53,8 @@ function refresh(): void {
   store.notify();
 }
 
-function openStorage(): Storage | undefined {
+function openStorage(): Backend | undefined {
+  if (isPresenting) return throwawayStorage();
   try {
     localStorage.getItem("progress");
     return localStorage;
