@@ -74,7 +74,7 @@ export function toSteps<Block extends Piece<Block>>(
     const start = step.blocks.findLastIndex(({ kind }) => kind !== "folded");
     const [first, ...rest] = step.blocks.slice(start);
     const leavesText = step.blocks.slice(0, start).some(({ kind }) => kind === "paragraph" || kind === "code");
-    const isProse = first?.kind === "paragraph" || first?.kind === "text";
+    const isProse = first?.kind === "paragraph" || (first?.kind === "text" && block.kind !== "text");
     return isProse && leavesText && fits({ blocks: [first, ...rest, block] }) ? step.blocks.splice(start) : [];
   }
 

@@ -49,9 +49,20 @@ public sealed class SampleBook : IAsyncLifetime
     }
 
     /// <summary>Writes the book into a folder, and returns the chapter's address on disk.</summary>
-    public async Task<string> BuildAsync(string name, string lastOption)
+    public Task<string> BuildAsync(string name, string lastOption) => WriteAsync(name, SampleChapter.Text(lastOption));
+
+    /// <summary>Serves a book of another notebook, and returns the chapter's address.</summary>
+    public async Task<string> PublishAsync(string name, string notebook)
     {
-        _folder.Write($"{name}/sample.ipynb", SampleChapter.Text(lastOption));
+        Chromium.Require();
+        await WriteAsync(name, notebook);
+        _host!.Publish($"/{name}/", _folder[$"{name}/book"]);
+        return $"{_host.Origin}/{name}/{Page}";
+    }
+
+    private async Task<string> WriteAsync(string name, string notebook)
+    {
+        _folder.Write($"{name}/sample.ipynb", notebook);
         using var warnings = new StringWriter();
         var run = new BookRun(_folder[name], new PlainRunReport(TextWriter.Null), TextWriter.Null, warnings)
         {

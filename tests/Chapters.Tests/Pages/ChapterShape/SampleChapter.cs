@@ -42,7 +42,7 @@ internal static class SampleChapter
         return Of(cells);
     }
 
-    private static JsonObject Cell(string id, string source, JsonObject? output, params string[] tags)
+    public static JsonObject Cell(string id, string source, JsonObject? output, params string[] tags)
     {
         var cell = Code(source, tags);
         cell["id"] = id;
@@ -51,14 +51,14 @@ internal static class SampleChapter
         return cell;
     }
 
-    private static JsonObject Predicted(JsonObject cell)
+    public static JsonObject Predicted(JsonObject cell)
     {
         cell["metadata"]!["guesses"] = new JsonArray("yes", "no");
         cell["metadata"]!["answer"] = new JsonObject { ["choice"] = "no", ["evidence"] = new JsonArray("False") };
         return cell;
     }
 
-    private static JsonObject Output(string type, JsonNode content) => new()
+    public static JsonObject Output(string type, JsonNode content) => new()
     {
         ["output_type"] = "display_data",
         ["metadata"] = new JsonObject(),

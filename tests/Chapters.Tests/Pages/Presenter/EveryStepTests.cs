@@ -1,0 +1,83 @@
+using System.Text.Json;
+using System.Text.RegularExpressions;
+
+namespace Chapters.Tests.Pages.Presenter;
+
+/// <summary>Presents each chapter at 1280 x 720 with nothing but Page Down.</summary>
+[Trait("Runs", "InFull")]
+public sealed partial class EveryStepTests(WrittenBook book) : IClassFixture<WrittenBook>
+{
+    private const string Walk = """
+        async () => {
+          const [root, article] = [document.documentElement, document.querySelector("article")];
+          const all = (selector) => [...article.querySelectorAll(selector)];
+          const visible = (selector) => all(selector).filter((each) => each.checkVisibility());
+          const follows = (first, second) => first.compareDocumentPosition(second) === Node.DOCUMENT_POSITION_FOLLOWING;
+          const end = article.querySelector("#going-deeper");
+          const content = all(".prose :is(h1, h2, h3, h4, p, li, tr, pre), .cell > :is(.code, details), .outputs > *")
+            .filter((each) => follows(each, end) && !each.closest(".exercise .outputs, .prose details > *, .poll")
+              && !each.matches(":has(> .editor-only:only-child)"));
+          const unseen = new Set(content);
+          const unvoted = all(".poll");
+          const problems = [];
+          const [polls, scrolling, moments] = [unvoted.length, new Set(), new Set()];
+
+          for (;;) {
+            const place = root.dataset.step;
+            const report = (problem) => problems.push(`step ${place} ${problem}`);
+            const shown = content.filter((each) => each.checkVisibility());
+            shown.forEach((each) => unseen.delete(each));
+            const [poll] = unvoted;
+            if (poll && shown.some((each) => follows(poll, each))) report("shows what follows an open vote");
+            if (poll?.checkVisibility() && poll.querySelector(".right, .instruction strong")) report("marks the answer");
+            if (poll?.checkVisibility() && poll.dataset.phase === "revote") unvoted.shift();
+            if (visible(".hint, .solution").length || document.querySelector(".host-note").textContent) report("shows help");
+            if (visible(".chart:not([data-drawn])").length) report("has an undrawn chart");
+            if (visible(".moment").length) moments.add(place);
+            const boxes = [article, ...visible("pre, .prose .scroll, .out-html")];
+            if (boxes.some((box) => box.scrollWidth > box.clientWidth + 1)) report("is too wide");
+            if (article.scrollHeight > article.clientHeight + 1) {
+              scrolling.add(place.split(".")[0]);
+              if (!visible(".code, .outputs").length) report("has text that scrolls");
+            }
+
+            const [step, steps] = document.querySelector(".counter").textContent.split(" / ").map(Number);
+            if (step === steps) {
+              for (const each of unseen) problems.push(`no step shows ${each.outerHTML.slice(0, 100)}`);
+              const numbered = all(".diagram img").filter((each) => follows(each, end) && !each.closest(".exercise"))
+                .flatMap(({ alt }) => alt.match(/^\(\d+\) /gm) ?? []);
+              if (moments.size !== numbered.length) problems.push(`${moments.size} of ${numbered.length} moments are shown`);
+              return { steps, polls: polls - unvoted.length, scrolling: [...scrolling], problems };
+            }
+            do {
+              article.dispatchEvent(new KeyboardEvent("keydown", { key: "PageDown", bubbles: true, cancelable: true }));
+              const top = article.scrollTop;
+              while (root.dataset.step === place && article.scrollTop === top) await new Promise((go) => setTimeout(go));
+            } while (root.dataset.step === place);
+          }
+        }
+        """;
+
+    [Theory]
+    [MemberData(nameof(Book.Chapters), MemberType = typeof(Book))]
+    public async Task Steps_OfAChapter_FitAndShowTheCorePathWithoutGivingAnswersAway(string chapter)
+    {
+        var page = Path.ChangeExtension(chapter, "html");
+        var open = await book.OpenAsync("index.html");
+        await open.GoAsync($"{book.Address(page)}?present");
+        await open.AtAsync("1.0");
+
+        var walk = await open.Page.EvaluateAsync<JsonElement>(Walk)
+            .WaitAsync(TimeSpan.FromMilliseconds(OpenPage.Patience), TestContext.Current.CancellationToken);
+
+        TestContext.Current.TestOutputHelper!.WriteLine($"{chapter}: {walk}");
+        var html = await File.ReadAllTextAsync(Path.Combine(book.Folder, page), TestContext.Current.CancellationToken);
+        Assert.Equal("[]", walk.GetProperty("problems").ToString());
+        Assert.Equal(Asked().Count(html.Split("id=\"going-deeper\"")[0]), walk.GetProperty("polls").GetInt32());
+        Assert.InRange(walk.GetProperty("scrolling").GetArrayLength(), 0, 2);
+        Assert.Empty(open.Problems);
+    }
+
+    [GeneratedRegex("<form class=\"guess\"| data-question=", RegexOptions.NonBacktracking)]
+    private static partial Regex Asked();
+}
