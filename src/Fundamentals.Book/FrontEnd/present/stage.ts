@@ -35,8 +35,8 @@ export class Stage {
 
   fits(step: Step<Block>): boolean {
     this.#reveal(step);
-    const cramped = this.article.querySelectorAll<HTMLElement>(".with-figure :is(.beside, .code pre):not(.offstage *)");
-    if ([...cramped].some((each) => each.scrollWidth > each.clientWidth || each.offsetHeight > ROOM)) return false;
+    const besideHeight = this.article.querySelector<HTMLElement>(".beside")?.offsetHeight;
+    if (besideHeight !== undefined && (besideHeight > ROOM || this.#isCramped(".beside, .code pre"))) return false;
     const isProse = !step.beside && step.blocks.filter(({ kind }) => kind === "paragraph").length > 1
       && step.blocks.every(({ kind }) => kind === "paragraph" || kind === "heading");
     return this.#height() <= (isProse ? PROSE_ROOM : ROOM);
@@ -57,10 +57,12 @@ export class Stage {
       this.article.style.removeProperty("--fit");
       sizeFigure(figure, { width: 1180, height: FULL_ROOM - this.#height() - 2 }, { mayScroll: true });
     } else {
-      for (const fit of FITS) {
+      const isFitted = FITS.some((fit) => {
         this.article.style.setProperty("--fit", `${fit}`);
-        if (this.#height() <= FULL_ROOM) break;
-      }
+        return this.#height() <= FULL_ROOM && !this.#isCramped(".out-html, .prose .scroll");
+      });
+      // A step that has to scroll anyway may as well be legible.
+      if (!isFitted && this.#height() > FULL_ROOM) this.article.style.removeProperty("--fit");
     }
     this.#main.classList.toggle("full", this.#height() > ROOM);
   }
@@ -97,6 +99,7 @@ export class Stage {
     this.#sizeResult(step);
     this.article.style.removeProperty("--fit");
     this.article.classList.toggle("with-figure", besides.length > 0);
+    this.article.classList.toggle("with-poll", [...shown].some((each) => each.matches(".poll")));
     this.#main.classList.toggle("cover", [...shown].some((each) => each.matches("h1, .closing *")));
     this.#main.classList.toggle("headed", [...shown].some((each) => each.matches("h1, h2")));
   }
@@ -104,6 +107,11 @@ export class Stage {
   #mark(name: string, elements: Set<Element>): void {
     for (const old of this.article.querySelectorAll(`.${name}`)) old.classList.toggle(name, elements.has(old));
     for (const each of elements) each.classList.add(name);
+  }
+
+  /** Whether any of these boxes would scroll sideways. Hidden ones have no width. */
+  #isCramped(selector: string): boolean {
+    return [...this.article.querySelectorAll(selector)].some((box) => box.scrollWidth > box.clientWidth + 1);
   }
 
   #height(): number {

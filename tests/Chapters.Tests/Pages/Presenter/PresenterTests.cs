@@ -100,8 +100,8 @@ public sealed class PresenterTests(SampleBook book)
 
         await open.PressAsync("PageDown", "10.0");
         await open.PressAsync("PageDown", "11.0");
-        Assert.Contains("left sends", await open.PressAsync("PageDown", "11.1"));
-        Assert.DoesNotContain("left sends", await open.PressAsync("PageUp", "11.0"));
+        Assert.Contains("left → right: Copy", await open.PressAsync("PageDown", "11.1"));
+        Assert.DoesNotContain("left → right: Copy", await open.PressAsync("PageUp", "11.0"));
         Assert.Empty(open.Problems);
     }
 
