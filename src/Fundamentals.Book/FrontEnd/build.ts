@@ -13,19 +13,17 @@ const lazyParts: Plugin = {
     ({ path }) => ({ path: `./${basename(dirname(path))}.js`, external: true })),
 };
 
+/** A page opened from disk can't load modules. */
+const classicScript: BuildOptions = { format: "iife", define: { "import.meta.url": "document.currentScript.src" } };
+
 const bundles: Record<string, BuildOptions> = {
-  // A page opened from disk can't load modules.
-  "page/main": { outfile: `${assets}/page.js`, format: "iife" },
+  "page/main": { outfile: `${assets}/page.js`, ...classicScript },
   "search/main": { outfile: `${assets}/search.js`, format: "iife" },
   "present/main": { outfile: `${assets}/present.js`, format: "iife" },
   "live/main": { outfile: `${assets}/cells.js`, plugins: [lazyParts] },
   "editor/main": { outfile: `${assets}/editor.js` },
   "releases/main": { outfile: `${assets}/releases.js` },
-  "playground/main": {
-    outfile: `${assets}/playground.js`,
-    format: "iife",
-    define: { "import.meta.url": "document.currentScript.src" },
-  },
+  "playground/main": { outfile: `${assets}/playground.js`, ...classicScript },
   "workers/playground": {
     outfile: "../../Fundamentals.Browser/playground-worker.js",
     external: ["../_framework/dotnet.js"],

@@ -168,6 +168,22 @@ export interface QuestionData {
   right: number;
 }
 
+/** The JSON in the `#review-data` element of the review's page and the front page. */
+export interface ReviewData {
+  /** The book has a service worker. */
+  isLive: boolean;
+  /** Only those that have questions. */
+  chapters: ReviewChapter[];
+}
+
+export interface ReviewChapter {
+  /** Its URL relative to the book. */
+  page: string;
+  title: string;
+  /** The key of each question. */
+  questions: string[];
+}
+
 // Charts to the page
 
 /** Figures are saved in notebooks, so this format has its own version. See SpaceTimeEvents in C#. */

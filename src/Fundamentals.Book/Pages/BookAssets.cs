@@ -20,7 +20,10 @@ internal static class BookAssets
     private const string OfflineFile = "offline.js";
 
     private static readonly string[] Scripts =
-        ["settings.js", "book.js", "page.js", "search.js", "charts.js", "plotly-subset.js", "present.js", "present.css"];
+    [
+        "settings.js", "book.js", "page.js", "search.js", "charts.js", "plotly-subset.js", "present.js", "present.css",
+        "review.css",
+    ];
 
     private static readonly string[] LiveScripts =
         ["cells.js", "editor.js", "releases.js", "playground.js", "playground.css"];

@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Fundamentals.Book.Review;
 
 namespace Fundamentals.Book.Pages;
 
@@ -29,6 +30,9 @@ internal sealed record PlannedPage(string Notebook, string File, PageRole Role, 
 
     /// <summary>Gets the headings below its title, as plain text.</summary>
     public IReadOnlyList<string> Sections { get; init; } = [];
+
+    /// <summary>Gets its questions, takeaways and code review checks.</summary>
+    public ChapterRecap Recap { get; init; } = ChapterRecap.None;
 
     /// <summary>Gets a value indicating whether the page shows an earlier release of its notebook.</summary>
     public bool IsRelease { get; init; }
@@ -97,6 +101,10 @@ internal sealed record BookPlan(string OutputFolder, string? RepositoryRoot, Imm
     /// <summary>Finds the page of a notebook, or null.</summary>
     /// <param name="notebook">The notebook's full path.</param>
     public PlannedPage? PageOf(string notebook) => Pages.FirstOrDefault(page => page.Notebook == notebook);
+
+    /// <summary>Says whether a notebook becomes this page, also on a file system that ignores case.</summary>
+    public bool HasNotebookAt(string file) =>
+        Pages.Any(page => page.File.Equals(file, StringComparison.OrdinalIgnoreCase));
 
     /// <summary>Finds the solutions of a chapter or challenge, or the reverse. Their files have the same name.</summary>
     public PlannedPage? Counterpart(PlannedPage page) => Pages.FirstOrDefault(other =>

@@ -1,6 +1,7 @@
 using Fundamentals.Book.Glossary;
 using Fundamentals.Book.Reference;
 using Fundamentals.Book.Releases;
+using Fundamentals.Book.Review;
 using Fundamentals.Book.Search;
 using Fundamentals.Notebooks.Documents;
 
@@ -63,6 +64,15 @@ internal sealed class BookWriter(BookPlan plan, RenderCache cache) : IDisposable
     {
         if (plan.HasPlayground)
             Write(PlaygroundPage.File, PlaygroundPage.Render(plan));
+    }
+
+    /// <summary>Writes the review and the takeaways, if any chapter has something for them.</summary>
+    public void WriteReview()
+    {
+        if (ReviewPage.IsIn(plan))
+            Write(ReviewPage.File, ReviewPage.Render(plan));
+        if (TakeawaysPage.IsIn(plan))
+            Write(TakeawaysPage.File, TakeawaysPage.Render(plan));
     }
 
     /// <summary>Writes the released versions of the chapters, if readers can edit this book.</summary>

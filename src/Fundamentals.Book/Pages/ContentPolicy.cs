@@ -6,6 +6,8 @@ namespace Fundamentals.Book.Pages;
 /// </summary>
 internal static class ContentPolicy
 {
+    private const PageAbilities NeedWorkers = PageAbilities.Live | PageAbilities.Playground | PageAbilities.Offline;
+
     /// <summary>Gives the policy of a page.</summary>
     /// <param name="nonce">The word that each script of the book has with it; nothing else on the page may know it.</param>
     /// <param name="abilities">What the page can do.</param>
@@ -20,6 +22,6 @@ internal static class ContentPolicy
         "base-uri 'none'",
         "form-action 'none'",
         // Cells run in a worker, which fetches its own files. The page itself still asks no address for anything.
-        .. (abilities & (PageAbilities.Live | PageAbilities.Playground)) != PageAbilities.None ? (string[])["worker-src 'self'"] : [],
+        .. (abilities & NeedWorkers) != PageAbilities.None ? (string[])["worker-src 'self'"] : [],
     ]);
 }

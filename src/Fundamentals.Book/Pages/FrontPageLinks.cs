@@ -1,15 +1,19 @@
+using Fundamentals.Book.Review;
+
 namespace Fundamentals.Book.Pages;
 
-/// <summary>The sections of the front page that follow the chapters: the shop, labs and reference pages.</summary>
+/// <summary>The sections of the front page that follow the chapters: review, the shop, labs and reference pages.</summary>
 /// <param name="plan">The book.</param>
 /// <param name="summaries">What to say about each page.</param>
 internal sealed class FrontPageLinks(BookPlan plan, IReadOnlyDictionary<PlannedPage, ChapterSummary> summaries)
 {
     public string Render() =>
-        Section("Practice", "Use what you've learned on a real ASP.NET Core service, on your own machine.", Shop())
+        Section("Remember", introduction: null, Review())
+        + Section("Practice", "Use what you've learned on a real ASP.NET Core service, on your own machine.", Shop())
         + Section(
             "Labs", "The same failures on real servers. Read a saved run here, or run a lab on your machine.", Labs())
-        + Section("Reference", introduction: null, References());
+        + Section("Reference", introduction: null, References())
+        + (ReviewPage.IsIn(plan) ? ReviewPage.RenderData(plan) : string.Empty);
 
     private static string Section(string title, string? introduction, IEnumerable<string> items)
     {
@@ -25,6 +29,14 @@ internal sealed class FrontPageLinks(BookPlan plan, IReadOnlyDictionary<PlannedP
             </section>
 
             """;
+    }
+
+    private IEnumerable<string> Review()
+    {
+        if (ReviewPage.IsIn(plan))
+            yield return Item(ReviewPage.File, "Review", "Five minutes of questions from the chapters you've finished");
+        if (TakeawaysPage.IsIn(plan))
+            yield return Item(TakeawaysPage.File, TakeawaysPage.Title, "Every chapter on one page, to print");
     }
 
     private IEnumerable<string> Shop() =>

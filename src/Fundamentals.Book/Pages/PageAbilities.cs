@@ -21,4 +21,7 @@ internal enum PageAbilities
 
     /// <summary>It has a presenter view.</summary>
     Present = 16,
+
+    /// <summary>It starts the service worker, although it runs nothing.</summary>
+    Offline = 32,
 }

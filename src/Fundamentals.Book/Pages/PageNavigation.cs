@@ -1,4 +1,5 @@
 using System.Text;
+using Fundamentals.Book.Review;
 
 namespace Fundamentals.Book.Pages;
 
@@ -18,6 +19,8 @@ internal sealed class PageNavigation(BookPlan plan)
             links.Append(Link(page, after, "next", $"Next {NounFor(after)}"));
         if (page.Role != PageRole.Solution && plan.Counterpart(page) is { } solution)
             links.Append(Link(page, solution, "other", "Solutions"));
+        if (!page.IsRelease && page.Recap.Questions.Count > 0 && ReviewPage.IsIn(plan))
+            links.Append(ReviewLink(page));
         return $"""
             <nav class="pager" aria-label="Other pages">
             {links}<a class="other" href="{plan.Address(page.File, BookPlan.IndexFile)}"><span>Contents</span>All chapters</a>
@@ -64,6 +67,11 @@ internal sealed class PageNavigation(BookPlan plan)
 
     private string Link(PlannedPage from, PlannedPage to, string kind, string label) =>
         $"<a class=\"{kind}\" href=\"{plan.Address(from.File, to.File)}\"><span>{label}</span>{Html.Escape(to.NumberedTitle)}</a>\n";
+
+    // FrontEnd/review/chapter-note.ts knows by this link that the page's questions belong in the review.
+    private string ReviewLink(PlannedPage from) =>
+        $"<a class=\"other review\" href=\"{plan.Address(from.File, ReviewPage.File)}\">"
+        + "<span>Review</span>Questions from finished chapters</a>\n";
 
     private string Arrow(string file, PlannedPage? to, string rel, string word, string sign) => to is null
         ? string.Empty

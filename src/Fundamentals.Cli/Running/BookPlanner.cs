@@ -1,6 +1,7 @@
 using Fundamentals.Book;
 using Fundamentals.Book.Pages;
 using Fundamentals.Book.Reference;
+using Fundamentals.Book.Review;
 using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Cli.Running;
@@ -99,6 +100,7 @@ internal static class BookPlanner
         return new PlannedPage(document.Path, file, role, ChapterSummary.Of(document).Title)
         {
             Sections = ChapterSummary.SectionsOf(document),
+            Recap = role == PageRole.Chapter ? ChapterRecap.Of(document) : ChapterRecap.None,
         };
     }
 

@@ -75,6 +75,7 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         await writer.WriteDocumentsAsync();
         await writer.WriteReleasesAsync();
         writer.WritePlayground();
+        writer.WriteReview();
         writer.WriteIndex(Summaries(plan, selection), failed);
         foreach (var page in EarlierPages.Except(writer.Written).Select(plan.FullPath).Where(OwnFile.IsOurs))
             File.Delete(page);

@@ -1,5 +1,6 @@
 // Features of every page, including pages opened from disk.
 import "../saved-work/page/main";
+import { addReview } from "../review/main";
 import { plotlyFor } from "./charts/library";
 import { addPhoneCharts } from "./charts/setup";
 import { addFolds } from "./folds";
@@ -19,6 +20,7 @@ if (isPresenting) {
   addPresentLink();
   addSearch();
   addQuestions();
+  addReview();
   addFolds();
   addDefinitions();
   followLinks();

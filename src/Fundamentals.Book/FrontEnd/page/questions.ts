@@ -1,6 +1,7 @@
 // Turns each multiple-choice question's lists into buttons with feedback. The folded answer stays for printing.
 import type { QuestionData } from "../contract";
 import { button, element, required } from "../dom";
+import { followAnswers } from "../review/chapter-note";
 import { mergePicks } from "../saved-work/data/answers";
 
 interface Option {
@@ -9,21 +10,29 @@ interface Option {
   feedback: HTMLElement;
 }
 
-class Question {
+/** Where a question keeps the indexes of the options that the reader has tried. */
+interface Picks {
+  read(question: QuestionData): number[];
+  write(picks: number[], question: QuestionData): void;
+}
+
+export class Question {
   readonly #data: QuestionData;
+  readonly #saved: Picks;
   readonly #options: Option[];
   readonly #answer: HTMLDetailsElement;
   readonly #clear = button("Clear my answer", () => this.#reset(), { className: "clear-answer" });
 
-  constructor(root: HTMLElement) {
-    this.#data = JSON.parse(root.dataset.question!) as QuestionData;
+  constructor(root: HTMLElement, saved: Picks) {
+    this.#saved = saved;
+    this.#data = dataOf(root);
     this.#answer = required(root, ":scope > details:has(> .explanations)");
     const explanations = required(this.#answer, ".explanations").children;
     const items = [...root.querySelectorAll<HTMLElement>(":scope > .options > li")];
     this.#options = items.map((item, index) => this.#addOption(item, explanations[index]!, index));
     root.append(this.#clear);
     root.role = "group";
-    root.setAttribute("aria-labelledby", root.firstElementChild!.id);
+    root.setAttribute("aria-labelledby", root.firstElementChild!.id ||= this.#data.key);
     root.classList.add("interactive");
   }
 
@@ -43,13 +52,11 @@ class Question {
   }
 
   get #picks(): number[] {
-    const { store, page } = window.book.work;
-    return store.picks(page, this.#data);
+    return this.#saved.read(this.#data);
   }
 
   set #picks(picks: number[]) {
-    const { store, page } = window.book.work;
-    store.savePicks(page, this.#data, picks);
+    this.#saved.write(picks, this.#data);
     this.render();
   }
 
@@ -76,9 +83,24 @@ class Question {
 }
 
 export function addQuestions(): void {
-  for (const root of document.querySelectorAll<HTMLElement>(".question[data-question]")) {
-    const question = new Question(root);
-    window.book.work.store.onChange(() => question.render());
+  const roots = [...document.querySelectorAll<HTMLElement>(".question[data-question]")];
+  if (roots.length === 0) return;
+  const { store, page } = window.book.work;
+  const afterAnswer = followAnswers(roots.map((root) => dataOf(root).key), roots.at(-1)!);
+  const saved: Picks = {
+    read: (question) => store.picks(page, question),
+    write: (picks, question) => {
+      store.savePicks(page, question, picks);
+      afterAnswer();
+    },
+  };
+  for (const root of roots) {
+    const question = new Question(root, saved);
+    store.onChange(() => question.render());
     question.render();
   }
+}
+
+function dataOf(root: HTMLElement): QuestionData {
+  return JSON.parse(root.dataset.question!) as QuestionData;
 }

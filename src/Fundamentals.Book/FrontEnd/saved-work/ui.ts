@@ -1,5 +1,5 @@
 // What the saved-work features of both bundles share.
-import type { WorkData } from "../contract";
+import type { ReviewData, WorkData } from "../contract";
 import { button, type Content, element, required } from "../dom";
 import type { Edit } from "./data/model";
 
@@ -11,6 +11,11 @@ export function readJson<Value>(id: string): Value | undefined {
 /** Undefined on pages that aren't notebooks. */
 export function readWorkData(): WorkData | undefined {
   return readJson("work-data");
+}
+
+/** Undefined except on the review's page and the front page of a book that has one. */
+export function readReviewData(): ReviewData | undefined {
+  return readJson("review-data");
 }
 
 export function count(amount: number, singular: string, plural = `${singular}s`): string {

@@ -1,8 +1,10 @@
 // Exports all of the reader's work as one JSON file, and merges such a file back in.
+import { mergeSchedules, type Schedule } from "../../review/schedule";
 import { type Answer, mergePicks, picks, revision } from "./answers";
 import { migrateBook } from "./migration";
 import { missionIds } from "./missions";
 import { cellKey, cellWork, type CellWork, compact, merge } from "./model";
+import { schedule } from "./reviews";
 import { list, NewerVersionError, object, optional, parseJson, ShapeError, text, versioned } from "./shape";
 import { type Bookmark, bookmark, pagePath, type Store } from "./store";
 
@@ -23,6 +25,11 @@ interface AnswerEntry extends Answer {
   page: string;
 }
 
+interface ReviewEntry {
+  page: string;
+  schedule: Schedule;
+}
+
 interface Backup {
   solved: string[];
   cells: Entry[];
@@ -30,6 +37,7 @@ interface Backup {
   // Releases up to a566b0b neither write nor read the rest.
   answers?: AnswerEntry[];
   missions?: string[];
+  reviews?: ReviewEntry[];
 }
 
 /** How much of a file was new. */
@@ -37,6 +45,8 @@ export interface Imported {
   cells: number;
   solved: number;
   missions: number;
+  /** Chapters whose review schedule changed. */
+  reviews: number;
 }
 
 /** The file can't be imported. The message is for the reader. */
@@ -47,6 +57,7 @@ const backup = versioned(VERSION, object<Backup>({
   cells: list(object<Entry>({ page: pagePath, cell: cellKey, work: cellWork })),
   answers: optional(list(object<AnswerEntry>({ page: pagePath, key: cellKey, revision, picks }))),
   missions: optional(missionIds),
+  reviews: optional(list(object<ReviewEntry>({ page: pagePath, schedule }))),
   bookmark: optional(bookmark),
 }));
 
@@ -54,8 +65,10 @@ export function exportWork(store: Store): string {
   migrateBook(store);
   const cells = store.pages.flatMap((page) => [...store.cells(page)].map(([cell, work]) => ({ page, cell, work })));
   const answers = store.pages.flatMap((page) => store.answers(page).map((answer) => ({ page, ...answer })));
+  const reviews = store.pages.map((page) => ({ page, schedule: store.schedule(page) }))
+    .filter((entry): entry is ReviewEntry => entry.schedule !== undefined);
   const { solved, missions, bookmark } = store;
-  const content: Backup = { solved, cells, answers, missions: missions.solved, bookmark };
+  const content: Backup = { solved, cells, answers, missions: missions.solved, reviews, bookmark };
   // For recovery by hand. An import ignores it.
   const unreadable = [...store.records.unreadable.keys()].map((key) => ({ key, text: store.records.raw(key) }));
   return `${JSON.stringify({ format: FORMAT, version: VERSION, ...content, unreadable }, null, 1)}\n`;
@@ -77,7 +90,8 @@ export async function importWork(store: Store, file: Blob): Promise<Imported> {
   const solved = [...new Set(content.solved)].filter((id) => !known.has(id));
   store.markSolved(solved);
   store.bookmark ??= content.bookmark;
-  return { cells, solved: solved.length, missions: store.missions.add(content.missions ?? []) };
+  const missions = store.missions.add(content.missions ?? []);
+  return { cells, solved: solved.length, missions, reviews: importReviews(store, content.reviews ?? []) };
 }
 
 /** Returns how many questions gained a pick. */
@@ -92,10 +106,22 @@ function importAnswers(store: Store, answers: readonly AnswerEntry[]): number {
   return changed;
 }
 
+function importReviews(store: Store, reviews: readonly ReviewEntry[]): number {
+  let changed = 0;
+  for (const { page, schedule: theirs } of reviews) {
+    const mine = store.schedule(page);
+    const merged = mergeSchedules(mine ?? theirs, theirs);
+    if (JSON.stringify(merged) === JSON.stringify(mine)) continue;
+    store.saveSchedule(page, merged);
+    changed++;
+  }
+  return changed;
+}
+
 async function read(file: Blob): Promise<Backup> {
   if (file.size > MAX_BACKUP_BYTES) throw new ImportError(`It is larger than ${MAX_BACKUP_BYTES / 1e6} MB.`);
   const content = parse(await file.text());
-  const size = content.cells.length + (content.answers?.length ?? 0);
+  const size = content.cells.length + (content.answers?.length ?? 0) + (content.reviews?.length ?? 0);
   if (size > MAX_CELLS) throw new ImportError(`It has more than ${MAX_CELLS} cells.`);
   return content;
 }

@@ -1,16 +1,19 @@
 // The reader's saved work. Each cell has its own key, so tabs that work on different cells never write the same one.
 import { type CellSymbols, CONTRACT_VERSION, type Declaration } from "../../contract";
 import type { Provenance } from "../../live/notebook";
+import type { Schedule } from "../../review/schedule";
 import { type Answer, answerRecord, type QuestionId } from "./answers";
 import { Missions } from "./missions";
 import { cellWork, type CellWork, compact, merge } from "./model";
 import { type Backend, Records, type RecordType } from "./records";
+import { scheduleRecord } from "./reviews";
 import { boolean, check, list, object, oneOf, parseJson, type Parser, text, versioned } from "./shape";
 
 const VERSION = 1;
 const PROGRESS_VERSION = 1;
 const WORK = "work ";
 const ANSWER = "answer ";
+const REVIEW = "review ";
 const RESULT = "result ";
 const BOOKMARK = "bookmark ";
 const PROGRESS = "progress ";
@@ -122,7 +125,7 @@ export class Store {
   get pages(): string[] {
     const pagesWith = (kind: string): string[] =>
       this.#ownKeys(kind).map((key) => key.slice((kind + this.root).length).split(" ")[0]!);
-    return [...new Set([WORK, ANSWER].flatMap(pagesWith))];
+    return [...new Set([WORK, ANSWER, REVIEW].flatMap(pagesWith))];
   }
 
   /** The options of a multiple-choice question that the reader has tried. */
@@ -144,7 +147,22 @@ export class Store {
     }).filter(({ picks }) => picks.length > 0);
   }
 
+  /** When a chapter's questions are due for review. Undefined if it has never been added. */
+  schedule(page: string): Schedule | undefined {
+    return this.records.get(REVIEW + this.root + page, scheduleRecord);
+  }
+
+  saveSchedule(page: string, schedule: Schedule | undefined): void {
+    this.#set(REVIEW + this.root + page, scheduleRecord, schedule);
+  }
+
+  /** Adds a first schedule that the reader didn't ask for, so a full or damaged storage causes no warning. */
+  addScheduleIfRoom(page: string, schedule: Schedule): void {
+    this.records.addIfRoom(REVIEW + this.root + page, scheduleRecord, schedule);
+  }
+
   resetPage(page: string): void {
+    this.saveSchedule(page, undefined);
     for (const key of this.cells(page).keys()) this.update(page, key, () => ({}));
     for (const answer of this.answers(page)) this.savePicks(page, answer, []);
     this.#removeResults(`${page} `);

@@ -1,8 +1,10 @@
-// Shows progress per chapter and overall on the front page, with a link to where the reader left off.
+// Shows progress per chapter and overall on the front page, with links to where the reader left off and to a review.
 import { type Content, element, required } from "../../dom";
+import { addFinishedEarlier, keepCurrent, today } from "../../review/chapters";
+import { dueCount, reviewLink } from "../../review/notice";
 import { pageOf } from "../data/migration";
 import type { Bookmark, Store } from "../data/store";
-import { renderIfChanged } from "../ui";
+import { readReviewData, renderIfChanged } from "../ui";
 
 interface Chapter {
   page: string;
@@ -20,16 +22,20 @@ export function showFrontPageProgress(store: Store): void {
   });
   const overview = element("p", { className: "reading-progress" });
   required(document, ".cover > p").after(overview);
+  const reviewChapters = readReviewData()?.chapters ?? [];
+  addFinishedEarlier(store, reviewChapters, today());
 
-  const render = (): void => {
+  keepCurrent(store, () => {
     const { solved, bookmark } = store;
     const everything = chapters.flatMap(({ exercises }) => exercises);
     for (const { exercises, status } of chapters) status.replaceChildren(...meter(exercises, solved, "solved"));
-    renderIfChanged(overview, [solved, bookmark], () =>
-      [...continueLink(chapters, solved, bookmark), ...meter(everything, solved, "exercises solved")]);
-  };
-  store.onChange(render);
-  render();
+    const due = dueCount(store, reviewChapters);
+    renderIfChanged(overview, [solved, bookmark, due], () => [
+      ...continueLink(chapters, solved, bookmark),
+      ...due > 0 ? [reviewLink(due)] : [],
+      ...meter(everything, solved, "exercises solved"),
+    ]);
+  });
 }
 
 function meter(exercises: readonly string[], solved: readonly string[], label: string): Content[] {

@@ -39,11 +39,13 @@ takeSharedLinks();
 if (data) {
   showLeftovers(store, page, data);
   showChapterProgress(store, page, data);
-  if (!data.isSolutions && !page.startsWith("releases/")) followReading(store, page);
+  // Looking something up from a review doesn't change where the reader left off.
+  const isDetour = data.isSolutions || page.startsWith("releases/") || location.search === "?from=review";
+  if (!isDetour) followReading(store, page);
 }
 const isFrontPage = document.querySelector("main.index > .cover") !== null;
 if (isFrontPage) showFrontPageProgress(store);
-if (data || isFrontPage) {
+if (data || isFrontPage || document.querySelector("main.review")) {
   addMenu(store, page, data);
   warnAboutStorage(store, page);
 }

@@ -9,7 +9,8 @@ import { actions, confirmedButton, count, readJson, saveFile } from "../ui";
 export function addMenu(store: Store, page: string, data: WorkData | undefined): void {
   const summary = element("p", { className: "summary" });
   const resetPage = confirmedButton("Reset this page",
-    "Delete your edits, added cells, guesses and answers on this page?",
+    "Delete your edits, added cells, guesses and answers on this page?"
+      + (document.querySelector(".pager .review") ? " This also takes the chapter out of your review." : ""),
     () => { store.resetPage(page); location.reload(); });
   const resetProgress = confirmedButton("Reset exercise progress",
     "Mark every exercise and playground mission in the book as not solved?",
@@ -32,7 +33,7 @@ export function addMenu(store: Store, page: string, data: WorkData | undefined):
       ? saved ? `Saved in this browser: ${saved}.` : "Your guesses and edits are saved in this browser."
       : `Export your work before you leave, because it can't be saved in this browser${saved && `: ${saved}`}.`;
     if (solved > 0) summary.append(` Solved across the book: ${count(solved, "exercise")}.`);
-    resetPage.hidden = store.cells(page).size === 0 && store.answers(page).length === 0;
+    resetPage.hidden = store.cells(page).size === 0 && store.answers(page).length === 0 && !store.schedule(page);
     resetProgress.hidden = solved + store.missions.solved.length === 0;
   };
   menu.addEventListener("beforetoggle", () => {
@@ -83,11 +84,12 @@ function importControls(store: Store, status: HTMLElement): HTMLElement[] {
 async function importFile(store: Store, file: File): Promise<string> {
   const guessesBefore = JSON.stringify(window.book.work.guesses);
   try {
-    const { cells, solved, missions } = await importWork(store, file);
-    if (cells + solved + missions === 0) return `You already have everything in ${file.name}.`;
+    const { cells, solved, missions, reviews } = await importWork(store, file);
+    if (cells + solved + missions + reviews === 0) return `You already have everything in ${file.name}.`;
     const hasNewGuesses = JSON.stringify(window.book.work.guesses) !== guessesBefore;
     const parts = [`work on ${count(cells, "cell")}`, count(solved, "solved exercise")];
     if (missions > 0) parts.push(count(missions, "solved mission"));
+    if (reviews > 0) parts.push(`the review of ${count(reviews, "chapter")}`);
     return `Imported ${new Intl.ListFormat("en-GB").format(parts)}. Nothing was replaced.`
       + (hasNewGuesses ? " Reload the page to see the guesses." : "");
   } catch (error) {

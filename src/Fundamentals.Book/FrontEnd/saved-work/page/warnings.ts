@@ -42,6 +42,7 @@ function problemsOf(store: Store, page: string): Problem[] {
   // Reading is what reveals unreadable records.
   store.cells(page);
   store.answers(page);
+  store.schedule(page);
   void store.solved;
   void store.missions.solved;
   const { isAvailable, unsaved, unreadable } = store.records;

@@ -7,6 +7,9 @@ import { editions, manifests, pins, settings } from "./state";
 const CHECK_TIMEOUT_MS = 4000;
 const PARALLEL_DOWNLOADS = 4;
 
+/** The review, the front page that announces it, and what they load. They are small, so every reader gets them. */
+const REVIEW_FILES = /^((index|review|takeaways)\.html|assets\/(\w+\.css|(settings|book|page|playground)\.js))$/;
+
 /**
  * Asks the server for its edition. The result is "none" if it answers with something else, such as a login page or
  * another site on the same port.
@@ -47,6 +50,8 @@ export async function synchronize(): Promise<void> {
   await navigator.locks.request(STATE_CACHE, async () => {
     const { latest, savesEditions } = await currentStatus();
     const edition = await manifests.get(latest);
+    // If this fails, the next page that the reader opens tries again.
+    if (edition?.files["review.html"]) await cacheMatching(edition, (path) => REVIEW_FILES.test(path)).catch(() => {});
     if (savesEditions && edition && await download(edition)) await editions.set("saved", edition.id);
     await deleteUnused();
   });
@@ -59,8 +64,11 @@ export async function cacheSome(prefixes: readonly string[]): Promise<void> {
   await checkForEdition();
   const edition = await manifests.get(await editions.get("latest"));
   if (!edition) throw new Error("The server has no edition of the book.");
-  const wanted = (await missingFiles(edition)).filter(({ path }) => prefixes.some((start) => path.startsWith(start)));
-  await Promise.all(wanted.map(cacheFile));
+  await cacheMatching(edition, (path) => prefixes.some((start) => path.startsWith(start)));
+}
+
+async function cacheMatching(edition: Manifest, isWanted: (path: string) => boolean): Promise<void> {
+  await Promise.all((await missingFiles(edition)).filter(({ path }) => isWanted(path)).map(cacheFile));
 }
 
 /** Returns whether the edition is complete. If not, the next attempt continues with the files that are missing. */

@@ -1,0 +1,28 @@
+// The checkboxes with which the reader adds, pauses and restarts chapters.
+import type { ReviewChapter } from "../contract";
+import { button, element } from "../dom";
+import type { Store } from "../saved-work/data/store";
+import { keepCurrent, reviewItems, today, whenNext } from "./chapters";
+import { isPaused, newSchedule, withPaused } from "./schedule";
+
+export function chapterItem(store: Store, chapter: ReviewChapter): HTMLElement {
+  const { page, title } = chapter;
+  const box = element("input", { type: "checkbox" });
+  box.addEventListener("change", () =>
+    store.saveSchedule(page, withPaused(store.schedule(page) ?? newSchedule(today()), !box.checked)));
+  const status = element("span", { className: "status" });
+  const restart = button("Start over", () => {
+    store.saveSchedule(page, newSchedule(today()));
+    box.focus();
+  }, { ariaLabel: `Start over: ${title}` });
+
+  keepCurrent(store, () => {
+    const schedule = store.schedule(page);
+    const when = whenNext(reviewItems(store, [chapter], today()), today());
+    box.checked = schedule !== undefined && !isPaused(schedule);
+    restart.hidden = !box.checked || when !== undefined;
+    if (!box.checked) status.textContent = schedule ? "Paused" : "";
+    else status.textContent = when === undefined ? "Done" : when === "today" ? "Ready" : `Returns ${when}`;
+  });
+  return element("li", {}, element("label", {}, box, title), status, restart);
+}
