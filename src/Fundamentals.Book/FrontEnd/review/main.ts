@@ -18,6 +18,8 @@ export function addReview(): void {
   addFinishedEarlier(store, data.chapters, today());
   required(document, ".review-chapters").append(...data.chapters.map((chapter) => chapterItem(store, chapter)));
   runPanel(store, data, panel);
+  // Reading the schedules may have revealed a damaged one, which the page warns about.
+  store.notify();
   if (data.isLive && location.protocol !== "file:") keepChaptersOffline(store, data);
 }
 

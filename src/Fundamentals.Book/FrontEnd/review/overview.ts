@@ -29,7 +29,7 @@ export function overview(items: readonly ReviewItem[], day: number, start: Start
 function missedList(missed: readonly ReviewItem[]): HTMLElement[] {
   const links = new Map(missed.map(experimentLink).map((link) => [link.href, link]));
   return links.size === 0 ? [] : [
-    paragraph("These experiments explain the questions that you missed:"),
+    paragraph("These sections explain the questions that you missed:"),
     element("ul", {}, ...[...links.values()].map((link) => element("li", {}, link))),
   ];
 }

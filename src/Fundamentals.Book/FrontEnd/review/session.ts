@@ -61,7 +61,7 @@ function record(store: Store, item: ReviewItem, isRight: boolean): HTMLElement[]
   // The chapter may have been paused or reset in the meantime.
   const when = schedule && whenNext(itemsOf([{ page: item.page, questions: [item.key], schedule }], day), day);
   const next = element("p", {}, when ? `This question comes back ${when}.` : "This question won't come back.");
-  return isRight ? [next] : [element("p", {}, "See the experiment that explains it: ", experimentLink(item)), next];
+  return isRight ? [next] : [element("p", {}, "See why in ", experimentLink(item)), next];
 }
 
 function copyOf({ page, key }: ReviewItem): DocumentFragment {
