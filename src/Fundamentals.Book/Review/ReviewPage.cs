@@ -29,7 +29,7 @@ internal static class ReviewPage
             <main id="main" class="review">
             <h1>Review</h1>
             <p>Each question comes back after a day, then a week, then a month. If you miss it, it starts over.</p>
-            <div class="review-panel"><p>The review needs JavaScript.</p></div>
+            <div class="review-panel" tabindex="-1"><p>The review needs JavaScript.</p></div>
             <h2>Chapters in your review</h2>
             <p>Check any chapter that you studied somewhere else, such as in VS Code or Jupyter.
             Uncheck a chapter to pause its questions.</p>

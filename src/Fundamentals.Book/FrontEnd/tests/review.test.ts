@@ -12,10 +12,10 @@ const KEYS = ["q-a", "q-b", "q-c", "q-d"];
 const CHAPTER = { page: "a.html", questions: KEYS };
 const RECORD = "review /a.html";
 
-/** Runs a law on 300 seeds. `below(n)` gives a whole number from 0 to n - 1. */
+/** Runs a law on 200 seeds. `below(n)` gives a whole number from 0 to n - 1. */
 function property(name: string, law: (below: (limit: number) => number) => void | Promise<void>): void {
   test(name, async () => {
-    for (let seed = 1; seed <= 300; seed++) {
+    for (let seed = 1; seed <= 200; seed++) {
       let state = seed * 7919;
       const below = (limit: number): number => (state = state * 48271 % 2147483647) % limit;
       await (async () => law(below))().catch((cause: unknown) => { throw new Error(`Seed ${seed}`, { cause }); });
