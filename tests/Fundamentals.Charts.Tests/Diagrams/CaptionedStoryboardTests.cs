@@ -25,6 +25,17 @@ public sealed class CaptionedStoryboardTests
         CaptionedStoryboard.Of(RunElection(), "Logs", [Late with { IsFault = true }]).Svg);
 
     [Fact]
+    public void Of_ADestroyedNodeAndAGivenRole_ShowsThemInsteadOfTheRecordedState()
+    {
+        var moment = Late with { Destroyed = ["a"], Roles = new Dictionary<string, string> { ["b"] = "retired" } };
+
+        var diagram = CaptionedStoryboard.Of(RunElection(), "Logs", [moment]);
+
+        Assert.Contains("a: destroyed; b: retired", diagram.AltText);
+        Assert.Contains("destroyed", new SvgLayout(diagram).Prose);
+    }
+
+    [Fact]
     public void Of_NoMomentsOrOutOfOrder_Throws()
     {
         Assert.Throws<ArgumentException>(() => CaptionedStoryboard.Of(RunElection(), "Logs", []));

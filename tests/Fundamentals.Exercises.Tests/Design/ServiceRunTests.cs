@@ -111,6 +111,13 @@ public sealed class ServiceRunTests
         Assert.NotEqual(0, ServiceRun.Of(Payments, queued, RegionLoss).Count(Never.LoseWriteInDisaster));
     }
 
+    // Without the early return, this run charges one order twice.
+    [Fact]
+    public void Of_RecordFirstWithoutAKey_DoesNotChargeAnOrderThatIsAlreadyPaid() => Assert.Equal(
+        0,
+        ServiceRun.Of(Payments, new(Raft, ReadFrom.Leader) { Retries = 2, RecordFirst = true }, Partition, seed: 2)
+            .Count(Never.ChargeTwice));
+
     [Fact]
     public void Of_RegionLoss_SparesOnlyProtocolsThatWaitForASecondRegion() => Assert.Equal(
         [SyncFailover, Raft],
@@ -164,6 +171,27 @@ public sealed class ServiceRunTests
     public void DrawWorstMoment_OfALostReservation_ShowsWhatEachReplicaHeld() => Assert.Matches(
         @"(?s)including (#\d+).*on 1 of 3 replicas.*never heard of reservation \1.*lacks reservation \1.*One sale too many",
         ServiceRun.Of(Stock, new(AsyncFailover, ReadFrom.Leader), Partition).DrawWorstMoment().AltText);
+
+    [Fact]
+    public void DrawWorstMoment_AfterAFailover_ShowsOnlyOneLeader() => Assert.Matches(
+        @"(?s)\(1\)[^\n]*fra-db: leader.*\(2\)[^\n]*fra-db: lease expired[^;]*; lon-db: leader",
+        ServiceRun.Of(Stock, new(AsyncFailover, ReadFrom.Leader), Partition).DrawWorstMoment().AltText);
+
+    [Fact]
+    public void DrawWorstMoment_OfARegionLoss_ShowsThePaymentUntilItsReplicaIsDestroyed() => Assert.Matches(
+        @"(?s)\(1\)[^\n]*fra-db: paid.*\(2\)[^\n]*fra-db: destroyed, down; lon-db: empty",
+        ServiceRun.Of(Payments, ShopDesign.AllLocal.Payments, RegionLoss).DrawWorstMoment().AltText);
+
+    [Fact]
+    public void SuccessRateIn_APartition_ShowsWhichSideIsServed()
+    {
+        static double InSeventhSecond(ReplicationMode mode, string city) =>
+            ServiceRun.Of(Stock, PlainDesignOf(mode), Partition).SuccessRateIn(city).Single(point => point.Second == 6).Fraction;
+
+        Assert.Equal((1, 0), (InSeventhSecond(SingleRegion, "Frankfurt"), InSeventhSecond(SingleRegion, "London")));
+        Assert.Equal((0, 1), (InSeventhSecond(Raft, "Frankfurt"), InSeventhSecond(Raft, "London")));
+        Assert.Throws<ArgumentException>(() => InSeventhSecond(Raft, "Paris"));
+    }
 
     [Fact]
     public void WorstMoment_OfAFailedPayment_ShowsBothClicks() => Assert.Matches(

@@ -8,7 +8,17 @@ namespace Fundamentals.Charts;
 /// <param name="Heading">A few words that name the moment.</param>
 /// <param name="Caption">The text below the nodes.</param>
 /// <param name="IsFault">Whether the panel is outlined in red, as the moment at which something goes wrong.</param>
-public sealed record CaptionedMoment(TimeSpan At, string Heading, string Caption, bool IsFault = false);
+public sealed record CaptionedMoment(TimeSpan At, string Heading, string Caption, bool IsFault = false)
+{
+    /// <summary>Gets the nodes that have lost their data for good, which a crash alone doesn't do. Default: none.</summary>
+    public IReadOnlyList<string> Destroyed { get; init; } = [];
+
+    /// <summary>
+    /// Gets roles to show instead of the recorded ones, by node, such as for a leader that doesn't know that it has been
+    /// replaced. Default: none.
+    /// </summary>
+    public IReadOnlyDictionary<string, string> Roles { get; init; } = new Dictionary<string, string>();
+}
 
 /// <summary>A <see cref="Storyboard"/> with your own captions, which can say why a node did something.</summary>
 /// <remarks>The captions don't come from the run, so compute any that depend on its result.</remarks>
@@ -38,11 +48,12 @@ public static class CaptionedStoryboard
         var panels = moments.Select(moment => new Panel(
             moment.At,
             moment.Heading,
-            [.. trace.Nodes.Where(states.Contains).Select(node => (node, StateAt(states[node], moment.At)))],
+            [.. trace.Nodes.Where(states.Contains).Select(node => (node, StateAt(node, states[node], moment)))],
             [.. faults.Where(span => span.Begin <= moment.At && !(span.End <= moment.At)).Select(span => span.Fault)])
         {
             Caption = Font.Clean(moment.Caption, MaxCaptionLength),
             IsViolation = moment.IsFault,
+            Destroyed = moment.Destroyed,
         }).ToList();
         var howToRead = panels.Exists(panel => panel.HasLogs)
             ? "Each row is a node's log, colored by term. An entry is dashed until that node knows that it's committed."
@@ -50,6 +61,11 @@ public static class CaptionedStoryboard
         return Storyboard.Draw(title, howToRead, panels, colorOf);
     }
 
-    private static NodeState StateAt(IEnumerable<StateChange> changes, TimeSpan time) =>
-        changes.LastOrDefault(change => change.At <= time)?.State ?? new NodeState(Value: null);
+    private static NodeState StateAt(string node, IEnumerable<StateChange> changes, CaptionedMoment moment)
+    {
+        if (moment.Destroyed.Contains(node))
+            return new NodeState("destroyed");
+        var state = changes.LastOrDefault(change => change.At <= moment.At)?.State ?? new NodeState(Value: null);
+        return moment.Roles.TryGetValue(node, out var role) ? state with { Role = role } : state;
+    }
 }

@@ -22,6 +22,9 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
     /// <summary>Gets a value indicating whether this is the moment at which something goes wrong.</summary>
     public bool IsViolation { get; init; }
 
+    /// <summary>Gets the nodes that have lost their data for good.</summary>
+    public IReadOnlyList<string> Destroyed { get; init; } = [];
+
     /// <summary>Gets the log entry to keep in view. By default, the panel shows the end of the longest log.</summary>
     public long? FocusIndex { get; init; }
 

@@ -45,10 +45,12 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
         {
             var corner = new Spot(left, box.Top + RowTop(row));
             DrawName(corner, name, state, panel);
-            if (panel.HasLogs)
+            if (panel.Destroyed.Contains(name))
+                DrawValue(corner, state.Value, Hue.Fault);
+            else if (panel.HasLogs)
                 DrawLog(corner, state, first);
             else
-                DrawValue(corner, state.Value);
+                DrawValue(corner, state.Value, state.Value is null ? Hue.Empty : Hue.OfVersion(colorOf(state.Value)));
             if (BarrierAbove(panel, row) is { } label)
                 DrawBarrier(corner with { Y = corner.Y - (BarrierHeight / 2) - 3 }, label);
         }
@@ -90,9 +92,8 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
         }
     }
 
-    private void DrawValue(Spot corner, string? value)
+    private void DrawValue(Spot corner, string? value, Hue hue)
     {
-        var hue = value is null ? Hue.Empty : Hue.OfVersion(colorOf(value));
         var cell = new Box(corner.X + NameWidth, corner.Y + 8, CellsWidth, CellHeight - 16);
         canvas.Rectangle(cell, hue.Fill, hue.Line);
         canvas.Text(new(cell.Left + 8, cell.Top + 16), Font.Value.Fit(value ?? "empty", cell.Width - 16), Font.Value);

@@ -47,13 +47,27 @@ internal sealed class MomentStory(Deployment shop, ShopAnomaly moment)
 
         panels = [.. panels.OrderBy(panel => panel.At)];
         panels = [.. panels.SkipLast(1).Take(MaxPanels - 1), panels[^1] with { IsFault = moment.Kind != Never.None }];
-        return CaptionedStoryboard.Of(shop.Simulation.Trace, title, panels, ColorOf);
+        return CaptionedStoryboard.Of(shop.Simulation.Trace, title, panels.ConvertAll(MarkReplicas), ColorOf);
     }
 
     private static int ColorOf(string value) => value.Contains("charge", StringComparison.Ordinal) ? 2 : HasWrite(value) ? 1 : 0;
 
     private static bool HasWrite(string? value) =>
         value is not null && (value == AddItem.Paid || value.Contains("including", StringComparison.Ordinal));
+
+    /// <summary>Adds what a replica can't report itself: that it has been destroyed, or replaced as the leader.</summary>
+    private CaptionedMoment MarkReplicas(CaptionedMoment panel)
+    {
+        var leaders = States.Where(change => change.At <= panel.At).GroupBy(change => change.Node)
+            .Select(node => node.Reverse().TakeWhile(change => change.State.Role == "leader").LastOrDefault())
+            .OfType<StateChange>().OrderBy(promotion => promotion.At);
+        var replaced = shop.Design.HasMonitor ? "lease expired" : "old leader";
+        return panel with
+        {
+            Destroyed = panel.At < ShopModel.IncidentEnds ? [] : [.. shop.Databases.Except(shop.Survivors).Select(db => db.Name)],
+            Roles = leaders.SkipLast(1).ToDictionary(promotion => promotion.Node, _ => replaced),
+        };
+    }
 
     private CaptionedMoment DescribeResponse(CustomerRequest request)
     {

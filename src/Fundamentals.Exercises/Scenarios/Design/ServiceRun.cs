@@ -38,12 +38,7 @@ public sealed class ServiceRun
     public MonthlyCost Cost { get; }
 
     /// <summary>Gets the availability for the requests that arrived in each second, for a line chart.</summary>
-    public IReadOnlyList<(double Second, double Fraction)> SuccessRate =>
-    [
-        .. _requests.Where(request => request.Start < ShopModel.Closes)
-            .GroupBy(request => Math.Floor(request.Start.TotalSeconds))
-            .Select(second => (second.Key, second.Average(Succeeded))),
-    ];
+    public IReadOnlyList<(double Second, double Fraction)> SuccessRate => SuccessRateIn(ShopModel.Cities);
 
     internal long EventCount { get; }
 
@@ -78,6 +73,21 @@ public sealed class ServiceRun
     /// <summary>Counts the anomalies of some kinds, whether or not an invariant forbids them.</summary>
     /// <param name="kinds">One kind, or several combined with <c>|</c>.</param>
     public int Count(Never kinds) => _anomalies.Count(anomaly => kinds.HasFlag(anomaly.Kind));
+
+    /// <summary>Returns the <see cref="SuccessRate"/> of only the requests that some regions served.</summary>
+    /// <param name="cities">Any of "Frankfurt", "London" and "Washington DC".</param>
+    /// <exception cref="ArgumentException">The shop has no region in one of the cities.</exception>
+    public IReadOnlyList<(double Second, double Fraction)> SuccessRateIn(params IReadOnlyList<string> cities)
+    {
+        if (cities.Except(ShopModel.Cities).Any())
+            throw new ArgumentException($"The shop's regions are {string.Join(", ", ShopModel.Cities)}.", nameof(cities));
+        return
+        [
+            .. _requests.Where(request => request.Start < ShopModel.Closes && cities.Contains(ShopModel.Cities[request.Region]))
+                .GroupBy(request => Math.Floor(request.Start.TotalSeconds))
+                .Select(second => (second.Key, second.Average(Succeeded))),
+        ];
+    }
 
     /// <summary>
     /// Replays the run and draws what each replica held during its most harmful violation. If there is none, it draws

@@ -31,7 +31,7 @@ internal sealed class ShopAnomalies(
         from extra in sales.Skip(units)
         let earlier = sales.FirstOrDefault(IsLost) ?? sales.ElementAt(units - 1)
         select new ShopAnomaly(
-            Never.Oversell, $"{sales.Key} has {units} units, but {sales.Count()} are sold", earlier, extra);
+            Never.Oversell, $"{sales.Key} has {units} copies, but {sales.Count()} are sold", earlier, extra);
 
     private IEnumerable<ShopAnomaly> FindLostWrites() =>
         from write in _acknowledged.SelectMany(writes => writes).Where(IsLost)

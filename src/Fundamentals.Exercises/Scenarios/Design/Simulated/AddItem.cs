@@ -12,6 +12,12 @@ internal sealed record AddItem(string Key, string Item, int Limit)
     /// <summary>The item that records an order's charge.</summary>
     public const string Paid = "paid";
 
+    /// <summary>
+    /// Gets or sets the set that the replica held when it took this write. It stands for a field of the response, which
+    /// the replication protocols don't have, so read it only once the write is acknowledged.
+    /// </summary>
+    public string? Found { get; set; }
+
     public static string[] ItemsOf(string? set) => set?.Split(' ') ?? [];
 
     public static bool Contains(string? set, string item) => Array.IndexOf(ItemsOf(set), item) >= 0;

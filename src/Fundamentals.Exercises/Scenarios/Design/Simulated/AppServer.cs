@@ -176,10 +176,9 @@ internal sealed class AppServer(Deployment shop, int region) : Protocol(Peers.No
 
         void Read(Action<object> next) => Call(shop.Route(region, isRead: true), new ReadRequest(request.Key), next);
 
-        void Add(string item, Action<object> next) =>
-            Call(shop.Route(region, isRead: false), new AddItem(request.Key, item, shop.SetLimit), next);
+        void Add(AddItem write, Action<object> next) => Call(shop.Route(region, isRead: false), write, next);
 
-        void Write(object? _) => Add(request.Item!, Finish);
+        void Write(object? _) => Add(new(request.Key, request.Item!, shop.SetLimit), Finish);
 
         void Charge(object _) => Call(Deployment.Provider, new CardProvider.Charge(request.Key, Design.IdempotencyKey), Write);
 
@@ -191,13 +190,26 @@ internal sealed class AppServer(Deployment shop, int region) : Protocol(Peers.No
                 Write(null); // The entry that was read may not be replicated yet, so wait for a write of it.
         }
 
+        // Like the chapter's checkout, this returns early if the insert finds the order already paid.
+        void RecordThenCharge()
+        {
+            var intent = new AddItem(request.Key, AddItem.Pending, shop.SetLimit);
+            Add(intent, response =>
+            {
+                if (AddItem.Contains(intent.Found, AddItem.Paid))
+                    Finish(response);
+                else
+                    Charge(response);
+            });
+        }
+
         _inFlight++;
         if (request.Item is null)
             Read(Finish);
         else if (shop.Service != ShopService.Payments)
             Write(null);
         else if (Design.RecordFirst)
-            Add(AddItem.Pending, Charge);
+            RecordThenCharge();
         else
             Read(ChargeIfUnpaid);
     }

@@ -104,8 +104,12 @@ internal sealed class DatabaseNode(Deployment shop, Peers peers, int region) : I
     {
         _queued.Remove(request, out var message);
         Queries++;
-        if (message!.Body is AddItem)
+        if (message!.Body is AddItem write)
+        {
+            write.Found = Contents.GetValueOrDefault(write.Key);
             shop.Meter(ShopModel.BytesPerRecord * shop.Databases.Count(db => db.Region != region));
+        }
+
         switch (message.Body)
         {
             case ListPending:
