@@ -32,6 +32,20 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
             await chapter.RunAsync(ListOutcomes));
     }
 
+    [Fact]
+    public async Task Workbench_WithStockOnRaftAsThePromptSays_TradesItsViolationsForErrors()
+    {
+        await chapter.RunCellsAsync("summarize");
+        await chapter.RunAsync(chapter.Source("my-design").Replace("AllLocal.Stock", "AllRaft.Stock", StringComparison.Ordinal));
+
+        Assert.Equal("stock: 0, payments unsafe: True, errors: True", await chapter.RunAsync("""
+            int CountViolations(ShopService service) =>
+                Enum.GetValues<ShopIncident>().Sum(incident => myScorecard[service, incident].Violations);
+            $"stock: {CountViolations(ShopService.Stock)}, payments unsafe: {CountViolations(ShopService.Payments) > 0}, "
+                + $"errors: {myScorecard[ShopService.Stock, ShopIncident.Partition].Availability < 1}"
+            """));
+    }
+
     public sealed class Chapter() : ReaderSession("17-design.ipynb")
     {
         public override async ValueTask InitializeAsync() => await RunCellsAsync("setup");
