@@ -7,7 +7,7 @@ using Markdig.Syntax;
 namespace Fundamentals.Book.Review;
 
 /// <summary>What a chapter contributes to the review and the takeaways. CONTRIBUTING.md lists the markers.</summary>
-/// <param name="Questions">Its well-formed multiple-choice questions.</param>
+/// <param name="Questions">The well-formed multiple-choice questions of its core path.</param>
 /// <param name="Takeaways">The Markdown under "Three things to remember", or an empty string.</param>
 /// <param name="Checks">The Markdown of its code review checks, or an empty string.</param>
 internal sealed partial record ChapterRecap(IReadOnlyList<ReviewQuestion> Questions, string Takeaways, string Checks)
@@ -21,7 +21,7 @@ internal sealed partial record ChapterRecap(IReadOnlyList<ReviewQuestion> Questi
     {
         var cells = chapter.Cells.Where(cell => cell.Kind == CellKind.Markdown).ToList();
         var questions =
-            from cell in cells
+            from cell in cells.TakeWhile(cell => !StartsGoingDeeper(cell))
             where QuizQuestion.Mark(cell, MarkdownHtml.Parse(cell.Source), out _) is not null
             select new ReviewQuestion(cell, SectionOf(chapter, cell.Metadata[ExperimentKey]?.ToString()));
 
@@ -31,6 +31,9 @@ internal sealed partial record ChapterRecap(IReadOnlyList<ReviewQuestion> Questi
         var checks = ChecksIn([.. BlocksUnder("In your service", blocks)], text);
         return new ChapterRecap([.. questions], string.Join("\n\n", takeaways), string.Join("\n\n", checks));
     }
+
+    private static bool StartsGoingDeeper(Cell cell) => MarkdownHtml.Parse(cell.Source).OfType<HeadingBlock>()
+        .Any(heading => GoingDeeper.StartsAt(heading.Level, MarkdownHtml.SlugOf(MarkdownHtml.PlainText(heading.Inline))));
 
     // Questions name a cell instead of a heading, because a cell's ID survives rewording and renumbering.
     private static string? SectionOf(NotebookDocument chapter, string? cellId)

@@ -25,7 +25,7 @@ public sealed partial class BookTests(WrittenBook book) : IDisposable
         var expected = Book.Notebooks.Select(row => row.Data).Concat(labs)
             .Select(name => Path.ChangeExtension(name, ".html"));
         Assert.Equal(
-            expected.Append("index.html").Order(StringComparer.Ordinal),
+            expected.Concat(["index.html", "review.html", "takeaways.html"]).Order(StringComparer.Ordinal),
             pages.Where(page => page.Split('/')[0] is not ("source" or "api")));
     }
 

@@ -4,7 +4,7 @@ using static Fundamentals.Tests.Shared.NotebookText;
 
 namespace Chapters.Tests.Review;
 
-/// <summary>Writes live books of small chapters that have two questions each, whose right option is B.</summary>
+/// <summary>Writes live books of small chapters with two core questions and an optional one. B is always right.</summary>
 internal static class ReviewBook
 {
     private const string AtWork = """
@@ -48,7 +48,9 @@ internal static class ReviewBook
             experiment,
             Markdown(AtWork),
             Question("q-first", "retry-run"),
-            Question("q-second", "removed-cell"));
+            Question("q-second", "removed-cell"),
+            Markdown("## Going deeper\n\n### Jitter"),
+            Question("q-optional", "retry-run"));
     }
 
     private static JsonObject Question(string id, string experiment)

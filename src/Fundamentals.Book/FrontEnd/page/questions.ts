@@ -86,7 +86,8 @@ export function addQuestions(): void {
   const roots = [...document.querySelectorAll<HTMLElement>(".question[data-question]")];
   if (roots.length === 0) return;
   const { store, page } = window.book.work;
-  const afterAnswer = followAnswers(roots.map((root) => dataOf(root).key), roots.at(-1)!);
+  const core = roots.filter((root) => !root.closest(".deeper"));
+  const afterAnswer = followAnswers(core.map((root) => dataOf(root).key), core.at(-1));
   const saved: Picks = {
     read: (question) => store.picks(page, question),
     write: (picks, question) => {

@@ -59,7 +59,7 @@ export class Stage {
     } else {
       const isFitted = FITS.some((fit) => {
         this.article.style.setProperty("--fit", `${fit}`);
-        return this.#height() <= FULL_ROOM && !this.#isCramped(".out-html, .prose .scroll");
+        return this.#height() <= FULL_ROOM && !this.#isCramped(".out-html, .prose .scroll, .prose > pre");
       });
       // A step that has to scroll anyway may as well be legible.
       if (!isFitted && this.#height() > FULL_ROOM) this.article.style.removeProperty("--fit");

@@ -6,10 +6,10 @@ import { saveForOffline } from "./offline";
 import { newSchedule } from "./schedule";
 
 /** Returns the function to call after each answer. */
-export function followAnswers(questions: string[], lastQuestion: Element): () => void {
+export function followAnswers(questions: string[], lastQuestion: Element | undefined): () => void {
   // Only a chapter has this link, unlike a lab or a page of solutions.
   const href = document.querySelector<HTMLAnchorElement>(".pager .review")?.href;
-  if (!href) return () => {};
+  if (!href || !lastQuestion) return () => {};
   const { store, page } = window.book.work;
   const chapter = { page, questions };
   addFinishedEarlier(store, [chapter], today());

@@ -46,7 +46,7 @@ public sealed class EditionTests(TwoEditions books) : IClassFixture<TwoEditions>
 
         // Neither page was ever opened, and the address that serve prints names no file.
         await tab.GoAsync(address);
-        await Expect(tab.Page.Locator($"a[href='{First}']").First).ToBeVisibleAsync();
+        await Expect(tab.Page.Locator($"h3 a[href='{First}']")).ToBeVisibleAsync();
         await tab.GoAsync(address + Second);
         await RunAsync(tab, "old");
         Assert.Empty(tab.Problems);

@@ -33,6 +33,7 @@ public sealed partial class EveryStepTests(WrittenBook book) : IClassFixture<Wri
             if (poll?.checkVisibility() && poll.dataset.phase === "revote") unvoted.shift();
             if (visible(".hint, .solution").length || document.querySelector(".host-note").textContent) report("shows help");
             if (visible(".chart:not([data-drawn])").length) report("has an undrawn chart");
+            if (visible("g.plot").some((data) => data.getCTM().a !== 1)) report("scales a chart's data, but not its axes");
             if (visible(".moment").length) moments.add(place);
             const boxes = [article, ...visible("pre, .prose .scroll, .out-html")];
             if (boxes.some((box) => box.scrollWidth > box.clientWidth + 1)) report("is too wide");
