@@ -5,6 +5,7 @@ export RunAnalyzersDuringBuild=true
 # Most programs here, the compiler above all, end before profile-guided optimization pays for itself.
 export DOTNET_TieredPGO=0
 
+time_limit=100m
 passed=0
 failed=0
 scratch=$(mktemp -d)
@@ -57,7 +58,7 @@ count_in_log() { sed -n "s/^ *$1: \([0-9][0-9]*\).*/\1/p" "$log" | tail -n 1; }
 # Runs a `dotnet test` command and adds up its results. Everything is installed by now, so a skipped test fails.
 run_tests() {
     # A background job ignores Ctrl-C, which some tests send to the programs that they start.
-    env --default-signal=INT timeout --foreground --signal=INT --kill-after=1m 100m "$@" --fail-skips on 2>&1 | tee "$log"
+    env --default-signal=INT timeout --foreground --signal=INT --kill-after=1m "$time_limit" "$@" --fail-skips on 2>&1 | tee "$log"
     local status=$? successes failures
     successes=$(($(count_in_log succeeded) + 0))
     failures=$(($(count_in_log failed) + $(count_in_log error) + 0))
