@@ -14,7 +14,8 @@ namespace Fundamentals.Notebooks.Packages;
 /// <param name="cache">Where packages that were restored before can be had without a network.</param>
 internal sealed partial class PackageRestore(string workingDirectory, PackageCache cache)
 {
-    private static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(2);
+    // Killing the tool can take seconds on a busy machine. The kernel allows ten for its whole shutdown.
+    private static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(8);
     private static readonly CancellationTokenSource Exiting = new();
 
     /// <summary>Restores.</summary>
