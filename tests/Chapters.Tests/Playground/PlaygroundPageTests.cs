@@ -121,7 +121,7 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
         await Expect(_page.Locator(".pg-log li")).ToHaveCountAsync(2);
         await PressAsync(Node("lima"));
         await PressAsync(Button("Crash"));
-        await Expect(Button("lima: crashed")).ToBeFocusedAsync();
+        await Expect(Button("lima").And(Button(" crashed"))).ToBeFocusedAsync();
     }
 
     [Fact]

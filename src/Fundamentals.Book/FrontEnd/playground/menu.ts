@@ -26,7 +26,7 @@ export class Menu implements View {
     if (!target.isConnected || content.length === 0) return;
     this.root.hidePopover();
     this.#target = target;
-    this.root.ariaLabel = target.ariaLabel;
+    this.root.ariaLabel = node ?? key ?? target.ariaLabel;
     this.root.replaceChildren(...content);
     // The browser returns the focus here when the menu closes.
     target.focus({ preventScroll: true });

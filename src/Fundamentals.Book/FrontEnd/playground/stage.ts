@@ -104,12 +104,10 @@ export class Stage implements View {
   }
 
   #showNode(node: ClusterNode, ringIndex: number | undefined): void {
-    const { name, isDown, isPartitioned, isStale, state: { timer, role, value, term } } = node;
+    const { name, isStale, state: { timer } } = node;
     const drawn = { ...node, state: { ...node.state, timer: undefined } };
     const layer = this.#showPart(name, drawn, (box) => nodeShape(node, box, ringIndex));
-    const facts = [isDown ? "crashed" : role, term && `term ${term}`, isPartitioned && "cut off", value,
-      isStale && "out of date"];
-    this.#makeButton(layer, "node", name, `${name}: ${facts.filter(Boolean).join(", ")}`);
+    this.#makeButton(layer, "node", name, isStale ? "out of date" : null);
     this.#showTimer(name, layer.root, timer);
   }
 
@@ -118,7 +116,7 @@ export class Stage implements View {
     this.#show(this.#wires, "ring", ring, () => ringShape(ring!, names));
     for (const key of ring!.keys) {
       const layer = this.#showPart(key.key, key, (box) => keyShape(key, box, names.indexOf(key.owner)));
-      this.#makeButton(layer, "key", key.key, `Key ${key.key}: ${key.value ?? "missing"} on ${key.owner}`);
+      this.#makeButton(layer, "key", key.key, `A key on ${key.owner}${key.isStale ? ", out of date" : ""}`);
     }
   }
 
@@ -150,8 +148,9 @@ export class Stage implements View {
     this.#timers.set(name, { shape, timer });
   }
 
-  #makeButton({ root }: Layer, kind: "node" | "key", name: string, description: string): void {
-    if (root.ariaLabel !== description) root.ariaLabel = description;
+  /** The button's name is its visible text, for voice control. The description says what only color and stripes show. */
+  #makeButton({ root }: Layer, kind: "node" | "key", name: string, description: string | null): void {
+    if (root.ariaDescription !== description) root.ariaDescription = description;
     if (root.role) return;
     Object.assign(root, { role: "button", ariaHasPopup: "dialog", tabIndex: 0 });
     root.dataset[kind] = name;

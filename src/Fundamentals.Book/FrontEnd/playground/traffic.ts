@@ -72,17 +72,17 @@ export class Traffic {
   }
 
   #add(packet: Packet, byVersion: boolean): Shown {
-    const { id, from, to, label, shortLabel, version, isRoutine } = packet;
+    const { id, from, to, shortLabel, version, isRoutine } = packet;
+    const text = shortLabel.length > LONGEST_LABEL ? `${shortLabel.slice(0, LONGEST_LABEL - 1)}…` : shortLabel;
     const shape = this.root.appendChild(svg("g", {
       class: classes("pg-packet", hue(byVersion ? version : undefined), isRoutine && "routine"),
-      role: "button", "aria-haspopup": "dialog", "aria-label": `Message from ${from} to ${to}: ${label}`,
+      role: "button", "aria-haspopup": "dialog", "aria-label": `Message from ${from} to ${to}: ${text}`,
       "data-message": id,
     },
     svg("circle", { class: "target", r: 16 }),
     svg("circle", { class: "dot", r: isRoutine ? 4 : 6.5 }),
     svg("path", { d: isRoutine ? "M-3-3L3 3M-3 3L3-3" : "M-5-5L5 5M-5 5L5-5" })));
     if (isRoutine) return { packet, shape };
-    const text = shortLabel.length > LONGEST_LABEL ? `${shortLabel.slice(0, LONGEST_LABEL - 1)}…` : shortLabel;
     return { packet, shape, label: { shape: shape.appendChild(pill(text, "label")), width: pillWidth(text) } };
   }
 }
