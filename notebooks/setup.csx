@@ -41,6 +41,7 @@ using Fundamentals.Simulator;
 using Fundamentals.Tracing;
 using Fundamentals.Transactions;
 using Microsoft.Data.Sqlite;
+using System.IO;
 using System.Net.Http;
 using System.Net.Http.Json;
 using System.Threading;
