@@ -10,9 +10,24 @@ public sealed class RollForwardTests(DotNet11Installation dotnet) : IClassFixtur
     // Its own code calls Math.Round(x, 4) on ties, which .NET 11 settles differently, so a chart's last digit changes.
     private const string ChapterThatRounds = "08-failure-modes.ipynb";
 
+    // It prints a traceparent header, in which .NET 11 also sets the flag for a random trace ID.
+    private const string ChapterThatTraces = "14-observability.ipynb";
+
     [Fact]
-    public Task Verify_Chapters_AreAsCommitted() =>
-        RunToolAsync(["verify", .. Book.Chapters.Select(row => row.Data).Except([ChapterThatRounds]).Select(Book.PathOf)]);
+    public Task Verify_Chapters_AreAsCommitted() => RunToolAsync(
+    [
+        "verify",
+        .. Book.Chapters.Select(row => row.Data).Except([ChapterThatRounds, ChapterThatTraces]).Select(Book.PathOf),
+    ]);
+
+    [Fact]
+    public async Task Verify_ChapterThatTraces_DiffersOnlyInTheHeadersFlags()
+    {
+        var output = await RunToolAsync(["verify", Book.PathOf(ChapterThatTraces)], expectedExitCode: 1);
+
+        Assert.Contains(" 1 problem", output);
+        Assert.Matches(@"\(header\): .*\s+saved: (?<ids>\S+)-01\s+now: +\k<ids>-03", output);
+    }
 
     [Fact]
     public async Task Run_ChapterThatRounds_Succeeds()
@@ -31,7 +46,7 @@ public sealed class RollForwardTests(DotNet11Installation dotnet) : IClassFixtur
 
         await RunToolAsync(
             ["run", Book.PathOf("labs/3-acknowledged-and-lost.ipynb"), "--output", pages["book"]],
-            ("FUNDAMENTALS_ABSENT", "redis-server"));
+            environment: ("FUNDAMENTALS_ABSENT", "redis-server"));
 
         var page = Directory.GetFiles(pages["book"], "3-acknowledged-and-lost.html", SearchOption.AllDirectories).Single();
         Assert.Contains("This lab runs on Garnet.", await File.ReadAllTextAsync(page, TestContext.Current.CancellationToken));
@@ -66,11 +81,13 @@ public sealed class RollForwardTests(DotNet11Installation dotnet) : IClassFixtur
             notebook.Cells.Where(cell => !cell.HasTag("measures")).SelectMany(cell => cell.Charts());
     }
 
-    private async Task RunToolAsync(string[] arguments, params (string Name, string Value)[] environment)
+    private async Task<string> RunToolAsync(
+        string[] arguments, int expectedExitCode = 0, params (string Name, string Value)[] environment)
     {
         var tool = Path.Combine(AppContext.BaseDirectory, "..", "Fundamentals.Cli", "Fundamentals.Cli.dll");
         using var run = new ProgramRun(dotnet.Host, [tool, .. arguments], Book.Root, environment);
         var (exitCode, output, error) = await run.EndAsync(within: TimeSpan.FromMinutes(30));
-        Assert.True(exitCode == 0, output + error);
+        Assert.True(exitCode == expectedExitCode, output + error);
+        return output + error;
     }
 }
