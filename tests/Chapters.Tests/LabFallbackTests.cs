@@ -32,7 +32,8 @@ public sealed class LabFallbackTests
         var (_, output) = await VerifyAsync(["--keep", kept.Path, $"notebooks/{lab}"], NoRedis);
 
         Assert.True(kept.Has(lab), output);
-        var said = NotebookDocument.Load(kept[lab]).Cells.SelectMany(cell => cell.Outputs).Cast<ResultOutput>().Select(result => result.Data.Text).ToList();
+        var said = NotebookDocument.Load(kept[lab]).Cells.Where(cell => cell.Id != "overview")
+            .SelectMany(cell => cell.Outputs).Cast<ResultOutput>().Select(result => result.Data.Text).ToList();
         Assert.Equal(6, said.Count);
         Assert.Equal("This lab runs on Garnet.", said[0]);
         Assert.Matches(@"\n100 +none +none\s*$", said[1]);

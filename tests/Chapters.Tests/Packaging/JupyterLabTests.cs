@@ -60,6 +60,8 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
     public async Task SavedDiagrams_ShowAtFullSize_WithAltText_InJupyterLabsTheme(bool isTrusted, string theme)
     {
         var jupyterLab = RequireJupyterLab();
+        // Without a kernel, a dialog would cover the notebook.
+        await tool.RunAsync(_folder.Path, "install");
         var notebook = _folder.Write("mine/diagrams.ipynb", await RunDiagramCellsAsync(remark: $"{isTrusted} {theme}"));
         var jupyterTrust = Path.Combine(Path.GetDirectoryName(jupyterLab)!, "jupyter-trust");
         if (isTrusted)
@@ -81,7 +83,6 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
         });
         page.SetDefaultTimeout(OpenPage.Patience);
         await page.GotoAsync($"http://127.0.0.1:{port}/lab/tree/diagrams.ipynb?token={token}");
-        await page.Locator(".jp-Dialog").GetByRole(AriaRole.Button, new() { Name = "No Kernel" }).ClickAsync();
 
         foreach (var altText in new[] { "Ann & Bob.", "Uniqueness: paris and tokyo" })
         {
