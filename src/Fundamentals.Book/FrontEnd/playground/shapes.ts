@@ -22,7 +22,7 @@ export function pill(text: string, className: string, place: Point = { x: 0, y: 
 
 /** A value in its color, with stripes if it's out of date. */
 function chip(text: string, size: Size, place: Point, color: string, isStale: boolean): SVGElement {
-  return svg("g", { class: classes("chip", color, isStale && "stale"), transform: translate(place) },
+  return svg("g", { class: classes("chip", color, isStale && "stale", !text && "blank"), transform: translate(place) },
     rectangle(size, 5),
     ...isStale ? [svg("g", { fill: `url(#pg-${color})` }, rectangle(size, 5, "stripes"))] : [],
     svg("text", { class: "value", y: 5 }, text));
