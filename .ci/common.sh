@@ -1,11 +1,25 @@
 # What .ci/run and .ci/full share. They source this file from the repository's root.
 # shellcheck shell=bash
 
-export RunAnalyzersDuringBuild=true
+export FUNDAMENTALS_STRICT=true RunAnalyzersDuringBuild=true
 # Most programs here, the compiler above all, end before profile-guided optimization pays for itself.
 export DOTNET_TieredPGO=0
 
+# The test classes of each part. Two more parts take what these leave, so that no test is without a part: notebooks
+# has the rest of Chapters.Tests, and libraries has the rest of the other projects.
+declare -A classes=(
+    [book]='Chapters.Tests.Pages.* Chapters.Tests.Playground.* Chapters.Tests.Review.*'
+    [browser]='Chapters.Tests.Live.*'
+    [compatibility]='Chapters.Tests.Compatibility.*'
+    [dotnet11]='Chapters.Tests.DotNet11.*'
+    [labs]='Chapters.Tests.Lab* Fundamentals.Labs.Tests.*'
+    [packages]='Chapters.Tests.Packaging.*'
+    [shop]='Incidents.* Shop.Tests.*'
+)
+
+parts=("${@:-all}")
 time_limit=100m
+left_out=
 passed=0
 failed=0
 scratch=$(mktemp -d)
@@ -13,6 +27,7 @@ log=$scratch/log
 trap 'rm -rf "$scratch"' EXIT
 
 finish() {
+    [ -z "$left_out" ] || echo "$left_out"
     echo "$passed passed, $failed failed"
     exit $((failed > 0))
 }
@@ -21,6 +36,24 @@ abort() {
     echo "$1"
     failed=$((failed + 1))
     finish
+}
+
+# Takes the names of the parts that the calling script has.
+check_parts() {
+    local part
+    for part in "${parts[@]}"; do
+        [[ " all $* " == *" $part "* ]] || abort "There is no part '$part'. The parts are: $*"
+    done
+}
+
+includes() { [[ " ${parts[*]} " == *" all "* || " ${parts[*]} " == *" $1 "* ]]; }
+
+# A skipped test fails here, so the tests whose data this machine doesn't have are left out instead.
+find_optional_data() {
+    [ -d ../shared/anchors ] || export FUNDAMENTALS_ANCHORS=${FUNDAMENTALS_ANCHORS:-none}
+    [ "${FUNDAMENTALS_ANCHORS:-}" = none ] || return 0
+    left_out="Left out: the comparisons with Porcupine's histories, Elle's histories and spymemcached's ketama table."
+    left_out+=" They need the optional test data, which docs/testing.md describes."
 }
 
 install_packages() {
@@ -40,15 +73,20 @@ install_packages() {
 }
 
 check_scripts() {
-    shellcheck .ci/{common.sh,front-end,full,run} .devcontainer/*.sh benchmarks/{install,serve,shop}/*.sh \
+    shellcheck .ci/* .devcontainer/*.sh benchmarks/{install,serve,shop,tests}/*.sh \
         tests/*/Compatibility/*.sh src/*/Releases/*.sh || abort "ShellCheck found problems."
 }
 
-# Takes the tier, ci or full.
-check_front_end() {
-    .ci/front-end "$1" >"$log" 2>&1 || abort "$(cat "$log")"
+# Takes the tier, ci or full. These checks use one core, so they run beside the build.
+start_front_end() {
+    .ci/front-end "$1" >"$scratch/front-end" 2>&1 &
+    front_end=$!
+}
+
+await_front_end() {
+    wait "$front_end" || abort "$(cat "$scratch/front-end")"
     local count
-    count=$(sed -n 's/^# pass //p' "$log")
+    count=$(sed -n 's/^# pass //p' "$scratch/front-end")
     echo "Front end: $count tests passed."
     passed=$((passed + count))
 }
@@ -66,4 +104,20 @@ run_tests() {
     if [ "$failures" -eq 0 ] && { [ "$status" -ne 0 ] || [ "$successes" -eq 0 ]; }; then failures=1; fi
     passed=$((passed + successes))
     failed=$((failed + failures))
+}
+
+# Takes a tier, a part and more options for `dotnet test`.
+run_part() {
+    local tier=$1 part=$2 filter listed
+    shift 2
+    read -ra listed <<<"${classes[$part]:-${classes[*]}}"
+    case $part in
+        all) filter=() ;;
+        libraries) filter=(--filter-not-class 'Chapters.Tests.*' "${listed[@]}") ;;
+        notebooks) filter=(--filter-class 'Chapters.Tests.*' --filter-not-class "${listed[@]}") ;;
+        *) filter=(--filter-class "${listed[@]}") ;;
+    esac
+    # Exit code 8 comes from a project that has no test in this part. The ci tier always ignores it.
+    [ "$part" = all ] || [ "$tier" = ci ] || filter+=(--ignore-exit-code 8)
+    run_tests dotnet test -c Release "$@" --tier "$tier" "${filter[@]}"
 }

@@ -1,3 +1,5 @@
+using Fundamentals.Notebooks.Documents;
+
 namespace Chapters.Tests;
 
 /// <summary>The notebooks of this checkout.</summary>
@@ -31,6 +33,9 @@ internal static class Book
     public static TheoryData<string> OtherLabs => [.. NotebooksIn("labs").Skip(3)];
 
     public static string PathOf(string notebook) => Path.Combine(Root, "notebooks", notebook);
+
+    /// <summary>Loads a notebook with its committed outputs.</summary>
+    public static NotebookDocument Load(string notebook) => NotebookDocument.Load(PathOf(notebook));
 
     /// <summary>Gets the solutions of a chapter or challenge, as a path relative to the notebooks folder.</summary>
     public static string SolutionsOf(string notebook) => notebook.Insert(notebook.LastIndexOf('/') + 1, "solutions/");

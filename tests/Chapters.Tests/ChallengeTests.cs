@@ -6,7 +6,7 @@ using Markdig.Syntax;
 
 namespace Chapters.Tests;
 
-/// <summary>What every challenge must have. The outputs come from the run of <c>verify</c> that all tests share.</summary>
+/// <summary>What every challenge must have.</summary>
 public sealed class ChallengeTests
 {
     [Theory]
@@ -32,9 +32,9 @@ public sealed class ChallengeTests
 
     [Theory]
     [MemberData(nameof(Book.Challenges), MemberType = typeof(Book))]
-    public async Task Skeleton_SolvesNoStage(string challenge)
+    public void Skeleton_SolvesNoStage(string challenge)
     {
-        var notebook = await ExecutedNotebook.OfAsync(challenge);
+        var notebook = Book.Load(challenge);
 
         Assert.Equal(
             StagesOf(challenge).Select(stage => (stage, (string?)"Not solved yet")),
@@ -46,9 +46,9 @@ public sealed class ChallengeTests
     /// <summary>The book shows the first check of each stage as its solution. Later ones may show what fails.</summary>
     [Theory]
     [MemberData(nameof(Book.Challenges), MemberType = typeof(Book))]
-    public async Task Solutions_SolveEveryStage(string challenge)
+    public void Solutions_SolveEveryStage(string challenge)
     {
-        var solutions = await ExecutedNotebook.OfAsync(Book.SolutionsOf(challenge));
+        var solutions = Book.Load(Book.SolutionsOf(challenge));
 
         Assert.Equal(
             StagesOf(challenge).Select(stage => (stage, (string?)"Solved")),

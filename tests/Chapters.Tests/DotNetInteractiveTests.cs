@@ -2,7 +2,7 @@ using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests;
 
-/// <summary>Every chapter on the kernel of .NET Interactive, which <c>dotnet tool restore</c> brings.</summary>
+/// <summary>Chapters on the kernel of .NET Interactive, which <c>dotnet tool restore</c> brings.</summary>
 public sealed class DotNetInteractiveTests
 {
     [Fact]
@@ -11,7 +11,7 @@ public sealed class DotNetInteractiveTests
     {
         using var kernel = await TemporaryKernel.DotNetInteractiveAsync();
 
-        foreach (var chapter in Book.Notebooks.Select(row => row.Data).Where(name => !name.Contains('/')))
+        foreach (var chapter in Rotation.Chapters.Select(row => row.Data))
         {
             var committed = NotebookDocument.Load(Book.PathOf(chapter));
             var executed = await kernel.ExecuteAsync(Book.PathOf(chapter), Book.FolderOf(chapter));

@@ -1,30 +1,55 @@
+using System.Collections.Concurrent;
+using Fundamentals.Cli.Executing;
 using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests;
 
-/// <summary>The notebooks after a run of each from top to bottom: the one by which <c>verify</c> compares them with what is committed.</summary>
+/// <summary>
+/// Runs a notebook from top to bottom as <c>verify</c> does, once for all tests. A test that only reads outputs should
+/// load the committed notebook instead, because <see cref="VerifyTests"/> proves that they are the same.
+/// </summary>
 internal static class ExecutedNotebook
 {
-    private static readonly Lazy<Task<(int ExitCode, string Output, string Error)>> Verification = new(VerifyOnceAsync);
-    private static readonly TemporaryFolder Folder = new();
+    private static readonly SemaphoreSlim Turn = new(1);
+    private static readonly ConcurrentDictionary<string, Lazy<Task<Execution>>> Runs = new(StringComparer.Ordinal);
 
-    /// <summary>Gives how the run of <c>verify</c> that all tests share ended, and what it said.</summary>
-    public static Task<(int ExitCode, string Output, string Error)> VerifyAsync() => Verification.Value;
+    // One process for all, because each needs several seconds to warm up its compiler.
+    private static NotebookWorker _worker = NewWorker();
+
+    static ExecutedNotebook() => AppDomain.CurrentDomain.ProcessExit += (_, _) => _worker.DisposeAsync().AsTask().Wait();
+
+    /// <summary>Gives the run, which in the full tier also records which cells mutate which.</summary>
+    public static Task<Execution> RunAsync(string notebook) =>
+        Runs.GetOrAdd(notebook, name => new(() => RunOnceAsync(name))).Value;
 
     /// <summary>Gives a notebook with the outputs of that run.</summary>
     public static async Task<NotebookDocument> OfAsync(string notebook)
     {
-        var (_, output, error) = await VerifyAsync();
-        Assert.True(Folder.Has(notebook), $"{notebook} did not run to its end.\n{output}{error}");
-        return NotebookDocument.Load(Folder[notebook]);
+        var execution = await RunAsync(notebook);
+        Assert.True(execution.Failure is null, execution.Failure);
+        return execution.Executed!;
     }
 
-    private static async Task<(int ExitCode, string Output, string Error)> VerifyOnceAsync()
-    {
-        AppDomain.CurrentDomain.ProcessExit += (_, _) => Folder.Dispose();
-        using var run = new ProgramRun("dotnet", [Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll"), "verify", "--keep", Folder.Path], Book.Root);
+    private static NotebookWorker NewWorker() => new(Book.Root, recordsMutations: _ => Sweep.IsWhole);
 
-        // A machine may be busy with other things; what hangs is found all the same.
-        return await run.EndAsync(TimeSpan.FromMinutes(30));
+    private static async Task<Execution> RunOnceAsync(string notebook)
+    {
+        var document = NotebookDocument.Load(Book.PathOf(notebook));
+        await Turn.WaitAsync(CancellationToken.None);
+        try
+        {
+            using var limit = new CancellationTokenSource(Patience.Limit * 3);
+            return await _worker.RunAsync(document, _ => { }, limit.Token);
+        }
+        catch (OperationCanceledException)
+        {
+            await _worker.DisposeAsync();
+            _worker = NewWorker();
+            throw new TimeoutException($"{notebook} doesn't end.");
+        }
+        finally
+        {
+            Turn.Release();
+        }
     }
 }

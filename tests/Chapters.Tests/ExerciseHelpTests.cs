@@ -7,6 +7,7 @@ using Fundamentals.Notebooks.Documents;
 namespace Chapters.Tests;
 
 /// <summary>Every exercise offers its hints and its solution.</summary>
+[Trait("Runs", "InCi")]
 public sealed partial class ExerciseHelpTests(SessionWithTheCourse course) : IClassFixture<SessionWithTheCourse>
 {
     private static readonly string[] Chapters = [.. Book.Notebooks.Select(row => row.Data).Where(name => !name.Contains('/'))];

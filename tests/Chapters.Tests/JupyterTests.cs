@@ -4,27 +4,25 @@ using Fundamentals.Notebooks.Documents;
 namespace Chapters.Tests;
 
 /// <summary>
-/// Every chapter through the Jupyter project's own client, on an installed kernel. Solutions and challenges use the same
+/// Chapters through the Jupyter project's own client, on an installed kernel. Solutions and challenges use the same
 /// libraries and kinds of output, and <see cref="VerifyTests"/> runs them all on the same engine, so one of each is enough.
 /// </summary>
 [Collection(NewContainer.Collection)]
 public sealed class JupyterTests(NewContainer container)
 {
-    [Fact]
+    public static TheoryData<string> Notebooks =>
+        [.. Rotation.Chapters.Select(row => row.Data), "solutions/00-start-here.ipynb", "challenges/solutions/1-unique-ids.ipynb"];
+
+    [Theory]
+    [MemberData(nameof(Notebooks))]
     [Trait("Runs", "InFull")]
-    public async Task Execute_OnTheInstalledKernel_GivesWhatTheEngineGives()
+    public async Task Execute_OnTheInstalledKernel_GivesWhatTheEngineGives(string notebook)
     {
         var python = await Jupyter.RequirePythonAsync("jupyter_client", "nbclient");
         Assert.SkipWhen(OperatingSystem.IsWindows(), "A container runs Linux.");
 
-        await Parallel.ForEachAsync(
-            [.. Book.Chapters.Select(row => row.Data), "solutions/00-start-here.ipynb", "challenges/solutions/1-unique-ids.ipynb"],
-            new ParallelOptions { MaxDegreeOfParallelism = Environment.ProcessorCount, CancellationToken = TestContext.Current.CancellationToken },
-            async (notebook, _) => await ExecuteAsync(python, notebook));
-    }
-
-    private async Task ExecuteAsync(string python, string notebook) =>
         Assert.Equal(Texts(await ExecutedNotebook.OfAsync(notebook)), Texts(await container.ExecuteAsync(python, notebook)));
+    }
 
     // What a cell measures of this machine is different each time.
     private static IEnumerable<string> Texts(NotebookDocument notebook) => notebook.Cells.Where(cell => !cell.HasTag("measures")).SelectMany(cell => Joined(cell.Outputs)).Select(output => output switch

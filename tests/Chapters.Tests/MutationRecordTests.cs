@@ -1,4 +1,3 @@
-using Fundamentals.Cli.Executing;
 using Fundamentals.Notebooks.Dependencies;
 using Fundamentals.Notebooks.Documents;
 
@@ -13,19 +12,11 @@ public sealed class MutationRecordTests
         Assert.NotNull(MutationRecord.Read(NotebookDocument.Load(Book.PathOf(notebook))));
 
     /// <summary>A change to a library can make a cell mutate something without changing its code or output.</summary>
-    [Fact]
+    [Theory]
+    [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
     [Trait("Runs", "InFull")]
-    public async Task ARun_MutatesNothingThatIsNotRecorded()
-    {
-        await using var worker = new NotebookWorker(Book.Root, recordsMutations: _ => true);
-        foreach (var notebook in Book.Notebooks.Select(row => NotebookDocument.Load(Book.PathOf(row.Data))))
-        {
-            var execution = await worker.RunAsync(notebook, _ => { }, TestContext.Current.CancellationToken);
-
-            Assert.Null(execution.Failure);
-            Assert.Empty(MutationsOf(execution.Executed!).Except(MutationsOf(notebook)));
-        }
-    }
+    public async Task ARun_MutatesNothingThatIsNotRecorded(string notebook) =>
+        Assert.Empty(MutationsOf(await ExecutedNotebook.OfAsync(notebook)).Except(MutationsOf(Book.Load(notebook))));
 
     private static IEnumerable<string> MutationsOf(NotebookDocument notebook) =>
         from cell in MutationRecord.Read(notebook)!

@@ -4,6 +4,7 @@ using Fundamentals.Notebooks.Session;
 namespace Chapters.Tests;
 
 /// <summary>A simulation wants its run on one thread without a synchronization context; cells give it that. These tests share a session, and each makes its own world.</summary>
+[Trait("Runs", "InCi")]
 public sealed class SimulationInCellsTests(SessionWithTheCourse course) : IClassFixture<SessionWithTheCourse>
 {
     private const string World = """

@@ -1,13 +1,33 @@
+using Fundamentals.Cli.Verifying;
+using Fundamentals.Notebooks.Display;
+
 namespace Chapters.Tests;
 
 /// <summary>What is committed is what a run gives, on this machine too.</summary>
 public sealed class VerifyTests
 {
-    [Fact]
-    public async Task Verify_EveryNotebook_IsAsCommitted()
-    {
-        var (exitCode, output, error) = await ExecutedNotebook.VerifyAsync();
+    public static TheoryData<string> SolutionsAndChallenges =>
+        [.. Book.Notebooks.Select(row => row.Data).Where(name => name.Contains('/'))];
 
-        Assert.True(exitCode == 0, output + error);
+    [Theory]
+    [MemberData(nameof(Book.Chapters), MemberType = typeof(Book))]
+    public Task Verify_Chapter_IsAsCommitted(string notebook) => VerifyAsync(notebook);
+
+    [Theory]
+    [MemberData(nameof(SolutionsAndChallenges))]
+    [Trait("Runs", "InCi")]
+    public Task Verify_SolutionsOrChallenge_IsAsCommitted(string notebook) => VerifyAsync(notebook);
+
+    private static async Task VerifyAsync(string notebook)
+    {
+        var execution = await ExecutedNotebook.RunAsync(notebook);
+
+        var findings = Verification.Of(execution);
+
+        Assert.True(findings.Count == 0, string.Join('\n', findings));
+        // A committed chart has a picture instead of its HTML, so only a run shows what a notebook's editor receives.
+        Assert.All(
+            execution.Executed!.Cells.SelectMany(cell => cell.Bundles()).Where(bundle => bundle.Data.ContainsKey(MimeBundle.Plotly)),
+            chart => Assert.Equal([MimeBundle.Plotly, MimeBundle.Html, MimeBundle.PlainText], chart.Data.Keys));
     }
 }

@@ -109,6 +109,7 @@ public sealed class PictureTests
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public async Task Html_WherePlotlyJsCannotBeHad_IsTheTextAndTheReason()
     {
         Chromium.Require();
@@ -123,6 +124,7 @@ public sealed class PictureTests
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public async Task Html_WithThePlotlyJsOfThePage_IsDrawnWithItsTextAsLabel()
     {
         Chromium.Require();

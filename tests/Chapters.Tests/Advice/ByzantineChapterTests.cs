@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 09's lieutenant and envelope keep the guarantees that the text claims for them.</summary>
+[Trait("Runs", "InCi")]
 public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
     : IClassFixture<ByzantineChapterTests.Chapter>
 {

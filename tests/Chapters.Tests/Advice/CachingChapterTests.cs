@@ -7,6 +7,7 @@ using Microsoft.Extensions.Options;
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 15's short catalogs keep the guarantees that the text claims, and its advice works.</summary>
+[Trait("Runs", "InCi")]
 public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : IClassFixture<CachingChapterTests.Chapter>
 {
     // Maya keeps raising the price while three customers read it, on a network whose delays vary a lot.

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 02's two short stores keep the guarantees that the text claims for them, and no others.</summary>
+[Trait("Runs", "InCi")]
 public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFixture<CapChapterTests.Chapter>
 {
     // One client per city writes and reads, while Tokyo is cut off for a time that depends on the seed.

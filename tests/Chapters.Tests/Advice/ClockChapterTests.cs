@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 05's short clocks keep the guarantees that the text claims for them, and no others.</summary>
+[Trait("Runs", "InCi")]
 public sealed class ClockChapterTests(ClockChapterTests.Chapter chapter) : IClassFixture<ClockChapterTests.Chapter>
 {
     // Makes random edits, and compares the surviving prices with the writes that no other write had seen.

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 07's short Raft keeps the guarantees that the text claims for it, and needs each rule.</summary>
+[Trait("Runs", "InCi")]
 public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
     : IClassFixture<ConsensusChapterTests.Chapter>
 {

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 04's short stores keep the guarantees that the text claims for them, and no others.</summary>
+[Trait("Runs", "InCi")]
 public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chapter)
     : IClassFixture<ConsistencyChapterTests.Chapter>
 {

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 17's checkout keeps the ledger and the provider in agreement, wherever it crashes.</summary>
+[Trait("Runs", "InCi")]
 public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : IClassFixture<DesignChapterTests.Chapter>
 {
     // The run has no randomness, so every crash point stands in for every seed.

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 08's bulkhead, breaker and dequeue loop do what the text claims, over many seeds.</summary>
+[Trait("Runs", "InCi")]
 public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter chapter)
     : IClassFixture<FailureModesChapterTests.Chapter>
 {
@@ -23,6 +24,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     [InlineData("Shed(sale, 0.5)", "IsUp(run, 22) && run.TooLate.Sum() == 0")]
     [InlineData("Shed(sale, 2) with { Enqueue = AddAtFront }", "IsUp(run, 22)")]
     [InlineData("sale with { Enqueue = (queue, request) => AddIfRoom(queue, request, 100) }", "IsUp(run, 23)")]
+    [Trait("Runs", "InFull")]
     public async Task Shop_OnEverySeed_EndsAsTheTextSays(string scenario, string condition) =>
         Assert.Equal("20", await chapter.RunAsync($"CountRuns(sale => {scenario}, run => {condition})"));
 

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 01's idempotency key keeps the guarantee that the text claims for it.</summary>
+[Trait("Runs", "InCi")]
 public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     : IClassFixture<FallaciesChapterTests.Chapter>
 {

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 12's handlers, relay, log and saga keep the guarantees that the text claims for them.</summary>
+[Trait("Runs", "InCi")]
 public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     : IClassFixture<MessagingChapterTests.Chapter>
 {

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 14's tracing and fingerprinting code does what the text claims for it.</summary>
+[Trait("Runs", "InCi")]
 public sealed class ObservabilityChapterTests(ObservabilityChapterTests.Chapter chapter)
     : IClassFixture<ObservabilityChapterTests.Chapter>
 {

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 10's short partitioners and its migration keep the guarantees that the text claims for them.</summary>
+[Trait("Runs", "InCi")]
 public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter chapter)
     : IClassFixture<PartitioningChapterTests.Chapter>
 {

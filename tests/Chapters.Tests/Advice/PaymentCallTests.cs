@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 01's payment call never reports a charged card as declined.</summary>
+[Trait("Runs", "InCi")]
 public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassFixture<PaymentCallTests.Chapter>
 {
     [Theory]

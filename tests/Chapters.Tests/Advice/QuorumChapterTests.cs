@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 03's short quorum code keeps the guarantees that the text claims for it, and no others.</summary>
+[Trait("Runs", "InCi")]
 public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : IClassFixture<QuorumChapterTests.Chapter>
 {
     // Three clients write and read the card at once, on a network whose delays vary a lot.

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 11's counter, set and escrow keep the guarantees that the text claims for them.</summary>
+[Trait("Runs", "InCi")]
 public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapter chapter)
     : IClassFixture<ReconciliationChapterTests.Chapter>
 {

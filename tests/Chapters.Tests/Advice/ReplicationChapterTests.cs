@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 06's short replica, lease and fence keep the guarantees that the text claims for them.</summary>
+[Trait("Runs", "InCi")]
 public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chapter)
     : IClassFixture<ReplicationChapterTests.Chapter>
 {

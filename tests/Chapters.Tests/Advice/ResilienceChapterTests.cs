@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 13's timeout, retry loop, retry budget and Polly pipeline keep the limits that the text claims.</summary>
+[Trait("Runs", "InCi")]
 public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapter) : IClassFixture<ResilienceChapterTests.Chapter>
 {
     // Makes 100 overlapping calls per seed, with 5% to 100% of messages lost, and counts the runs that break a limit.

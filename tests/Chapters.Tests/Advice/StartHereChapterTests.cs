@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 00's version check keeps the guarantee that the text claims for it, in C# and in SQL.</summary>
+[Trait("Runs", "InCi")]
 public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
     : IClassFixture<StartHereChapterTests.Chapter>
 {

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 16's retry loop, coordinator and snapshot store keep the guarantees that the text claims.</summary>
+[Trait("Runs", "InCi")]
 public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chapter)
     : IClassFixture<TransactionChapterTests.Chapter>
 {

@@ -1,6 +1,7 @@
 namespace Chapters.Tests.Determinism;
 
 /// <summary>The analyzer and the run-time guards, as a notebook that imports setup.csx gets them.</summary>
+[Trait("Runs", "InCi")]
 public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixture<SessionWithTheCourse>
 {
     [Fact]

@@ -17,7 +17,7 @@ public sealed class RollForwardTests(DotNet11Installation dotnet) : IClassFixtur
     public Task Verify_Chapters_AreAsCommitted() => RunToolAsync(
     [
         "verify",
-        .. Book.Chapters.Select(row => row.Data).Except([ChapterThatRounds, ChapterThatTraces]).Select(Book.PathOf),
+        .. Rotation.Chapters.Select(row => row.Data).Except([ChapterThatRounds, ChapterThatTraces]).Select(Book.PathOf),
     ]);
 
     [Fact]

@@ -8,12 +8,13 @@ namespace Chapters.Tests.Live;
 public sealed class EditorDiagnosticsTests
 {
     [Fact]
+    [Trait("Runs", "InCi")]
     public void Diagnose_EveryCellOfTheFirstChapter_FindsNothing() => AssertNoDiagnostics("00-start-here.ipynb");
 
     [Theory]
-    [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
+    [MemberData(nameof(Rotation.Notebooks), MemberType = typeof(Rotation))]
     [Trait("Runs", "InFull")]
-    public void Diagnose_EveryCellOfEveryChapter_FindsNothing(string notebook) => AssertNoDiagnostics(notebook);
+    public void Diagnose_EveryCellOfANotebook_FindsNothing(string notebook) => AssertNoDiagnostics(notebook);
 
     private static void AssertNoDiagnostics(string notebook)
     {

@@ -14,6 +14,10 @@ public sealed class LiveChapterTests(LiveEngine engine)
 {
     private const int PhoneWidth = 390;
 
+    // The first is always here, because a theory without data fails.
+    public static TheoryData<string> OtherChapters =>
+        [.. Book.Chapters.Select(row => row.Data).Except(Rotation.Chapters.Skip(1).Select(row => row.Data))];
+
     [Fact]
     public async Task FirstChapter_ReadRunBrokenAndSolved_WorksAlsoAfterAReloadWithoutANetwork()
     {
@@ -42,7 +46,7 @@ public sealed class LiveChapterTests(LiveEngine engine)
         Assert.Empty(open.Problems);
     }
 
-    // Every page has the same controls and offline cache, and the next test runs every cell. Chapter 12 adds SQLite.
+    // Every page has the same controls and offline cache, and the next tests run every cell. Chapter 12 adds SQLite.
     [Theory]
     [InlineData("12-messages.ipynb")]
     [InlineData("17-design.ipynb")]
@@ -64,14 +68,24 @@ public sealed class LiveChapterTests(LiveEngine engine)
 
     /// <summary>From the bottom up, a cell has only what the page thinks it needs, so a missed dependency shows.</summary>
     [Theory]
-    [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
+    [MemberData(nameof(Rotation.Notebooks), MemberType = typeof(Rotation))]
     [Trait("Runs", "InFull")]
-    public async Task EveryCell_RunFromTheBottomUp_ShowsWhatIsCommitted(string notebook)
+    public Task EveryCell_RunFromTheBottomUp_ShowsWhatIsCommitted(string notebook) =>
+        RunEveryCellAsync(notebook, Enumerable.Reverse);
+
+    /// <summary>From the top down is several times faster, because few cells have to run twice.</summary>
+    [Theory]
+    [MemberData(nameof(OtherChapters))]
+    [Trait("Runs", "InFull")]
+    public Task EveryCell_RunFromTheTopDown_ShowsWhatIsCommitted(string notebook) =>
+        RunEveryCellAsync(notebook, numbers => numbers);
+
+    private async Task RunEveryCellAsync(string notebook, Func<IEnumerable<int>, IEnumerable<int>> order)
     {
         var open = await OpenAsync(notebook);
         var cells = CellsOf(notebook);
 
-        for (var number = cells.Count; number > 0; number--)
+        foreach (var number in order(Enumerable.Range(1, cells.Count)))
         {
             // An output that comes out the same stays on the page.
             var outputs = await Cell(open, number, "> .outputs > *").ElementHandlesAsync();

@@ -41,9 +41,9 @@ public sealed class ToolTests(InstalledTool tool) : IDisposable
     }
 
     [Fact]
-    public async Task Run_WithoutArguments_WritesTheCourseIntoTheCurrentFolder()
+    public async Task Run_WithoutANotebook_WritesTheCourseIntoTheCurrentFolder()
     {
-        await tool.RunAsync(_folder.Path, "run");
+        await tool.RunAsync(_folder.Path, "run", "--no-execute");
 
         Assert.All(Book.Notebooks, notebook => Assert.True(_folder.Has($"book/{Path.ChangeExtension(notebook.Data, "html")}")));
     }

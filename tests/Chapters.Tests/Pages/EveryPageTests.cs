@@ -4,7 +4,8 @@ namespace Chapters.Tests.Pages;
 
 /// <summary>
 /// Every page in a browser without a network: its charts are drawn, it is no wider than a phone, and axe has nothing to
-/// say of it, in light and in dark. A short run opens the first page of each kind.
+/// say of it, in light and in dark. A short run opens the first page of each kind. A whole run adds every chapter, and
+/// the <see cref="Rotation"/>'s share of the other pages and of axe's checks.
 /// </summary>
 [Collection(WrittenBook.Collection)]
 public sealed class EveryPageTests(WrittenBook book)
@@ -26,7 +27,9 @@ public sealed class EveryPageTests(WrittenBook book)
         var complaints = new List<string>();
         var pages = await book.PagesAsync();
         var firsts = pages.GroupBy(KindOf).Select(kind => kind.First()).ToHashSet(StringComparer.Ordinal);
-        foreach (var page in pages.Where(page => Sweep.IsWhole || firsts.Contains(page)))
+        var todays = Sweep.IsWhole ? Rotation.Of(pages) : [];
+        var chapters = pages.Where(page => Sweep.IsWhole && KindOf(page) == "chapter");
+        foreach (var page in firsts.Union(todays).Union(chapters))
         {
             var open = await book.OpenAsync(page, new() { ReducedMotion = ReducedMotion.Reduce });
             await open.UnfoldAsync();
@@ -39,7 +42,7 @@ public sealed class EveryPageTests(WrittenBook book)
             charts += here + await open.CountAsync(".diagram");
 
             // The pages of source files are all made alike, as are those of namespaces, and axe judges one of each.
-            var isJudged = KindOf(page) is not ("source" or "api") || firsts.Contains(page);
+            var isJudged = firsts.Contains(page) || (todays.Contains(page) && KindOf(page) is not ("source" or "api"));
             if (isJudged)
                 complaints.AddRange(await Axe.ComplaintsAsync(open, $"{page}, light"));
 

@@ -3,6 +3,7 @@ using Fundamentals.Notebooks.Display;
 namespace Chapters.Tests.Playground;
 
 /// <summary>"Open as code", compiled and run after the chapters' setup cell.</summary>
+[Trait("Runs", "InCi")]
 public sealed class CellCodeTests(SessionWithTheCourse course) : IClassFixture<SessionWithTheCourse>
 {
     private const string PrintHistory = """

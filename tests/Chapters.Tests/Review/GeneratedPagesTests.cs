@@ -4,6 +4,7 @@ using AngleSharp.Html.Parser;
 
 namespace Chapters.Tests.Review;
 
+[Trait("Runs", "InCi")]
 public sealed class GeneratedPagesTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

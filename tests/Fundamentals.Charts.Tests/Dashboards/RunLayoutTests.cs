@@ -15,7 +15,7 @@ public sealed partial class RunLayoutTests
     [InlineData(285, 11, 8)]
     public void Labels_OfRandomRuns_AreAllThereAndNeverOverlap(int plotWidth, int fontSize, int marginLineLength)
     {
-        for (var seed = 0; seed < Sweep.Of(1000); seed++)
+        for (var seed = 0; seed < Sweep.Of(1000, sample: 20); seed++)
         {
             var runs = RandomRuns(new Random(seed));
             var layout = Figure.Parse(DashboardChart.OfRuns("t", new Axis("time"), runs))["layout"]!;

@@ -170,6 +170,7 @@ public sealed class CheckTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Check_StoppedWithCtrlC_ExitsWith130AndWritesNoPage()
     {
         Interruption.Require();
@@ -253,6 +254,7 @@ public sealed class CheckTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public async Task Check_Explain_ThePageDrawsItsChartsWithoutANetwork()
     {
         Chromium.Require();

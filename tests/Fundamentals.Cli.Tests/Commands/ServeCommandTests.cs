@@ -4,6 +4,7 @@ using Fundamentals.Cli.Serving;
 
 namespace Fundamentals.Cli.Tests.Commands;
 
+[Trait("Runs", "InCi")]
 public sealed class ServeCommandTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

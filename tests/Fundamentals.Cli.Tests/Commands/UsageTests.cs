@@ -63,6 +63,7 @@ public sealed class UsageTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Install_StoppedWithCtrlC_ExitsWith130AndLeavesNothing()
     {
         Interruption.Require();

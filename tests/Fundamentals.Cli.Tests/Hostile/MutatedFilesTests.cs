@@ -34,7 +34,7 @@ public sealed class MutatedFilesTests : IDisposable
     [Fact]
     public async Task Check_MutatedHistories_EndWithAVerdictOrALine()
     {
-        for (var seed = 0; seed < Sweep.Of(10_000); seed++)
+        for (var seed = 0; seed < Sweep.Of(10_000, sample: 300); seed++)
         {
             var text = new Mutation(seed).Text(Histories[seed % Histories.Length]);
             var file = _folder.Write("history", text);
@@ -68,7 +68,7 @@ public sealed class MutatedFilesTests : IDisposable
     {
         var notebook = Notebook();
         var refused = 0;
-        for (var seed = 0; seed < Sweep.Of(600); seed++)
+        for (var seed = 0; seed < Sweep.Of(600, sample: 20); seed++)
         {
             var mutation = new Mutation(seed);
             var text = seed % 4 == 0 ? mutation.Text(notebook) : mutation.Json(notebook);
@@ -91,7 +91,7 @@ public sealed class MutatedFilesTests : IDisposable
             Assert.Equal(text, await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken));
         }
 
-        Assert.InRange(refused, 1, Sweep.Of(600) - 1);
+        Assert.InRange(refused, 1, Sweep.Of(600, sample: 20) - 1);
     }
 
     public void Dispose() => _folder.Dispose();

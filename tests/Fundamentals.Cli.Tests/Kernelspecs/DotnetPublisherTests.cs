@@ -8,6 +8,7 @@ public sealed class DotnetPublisherTests : IDisposable
     private readonly TemporaryFolder _folder = new();
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task PublishAsync_ProjectThatDoesNotCompile_ShowsWhatTheCompilerSaid()
     {
         _folder.Write("Directory.Build.props", "<Project />");

@@ -6,6 +6,7 @@ namespace Fundamentals.Cli.Tests.Pages;
 /// Written pages in a browser without a network. That all is drawn where nothing is missing, a short run sees on the pages of
 /// the book: <c>EveryPageTests</c> in Chapters.Tests.
 /// </summary>
+[Trait("Runs", "InCi")]
 public sealed partial class BrowserTests(PageWithCharts written) : IClassFixture<PageWithCharts>, IDisposable
 {
     private const int PngHeaderLength = 24;
@@ -42,6 +43,7 @@ public sealed partial class BrowserTests(PageWithCharts written) : IClassFixture
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Page_WithATraceTypeThatNoChapterUses_LoadsTheWholeLibrary()
     {
         Chromium.Require();

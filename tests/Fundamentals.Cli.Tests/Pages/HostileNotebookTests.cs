@@ -6,6 +6,7 @@ namespace Fundamentals.Cli.Tests.Pages;
 
 /// <summary>Notebooks that somebody sent, read and not run.</summary>
 [Collection(CliInProcess.Collection)]
+[Trait("Runs", "InCi")]
 public sealed partial class HostileNotebookTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

@@ -4,7 +4,11 @@ using Fundamentals.Cli.Running;
 
 namespace Fundamentals.Cli.Tests.Running;
 
-/// <summary>The program on a disk of one megabyte, which its pages do not fit on.</summary>
+/// <summary>
+/// The program on a disk of one megabyte, which its pages do not fit on. Mounting that disk takes sudo, so this must stay
+/// out of the quick tier.
+/// </summary>
+[Trait("Runs", "InCi")]
 public sealed class FullDiskTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

@@ -12,6 +12,7 @@ public sealed class RunCommandTests : IDisposable
     private readonly TemporaryFolder _folder = new();
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public async Task Run_FromBelowTheRoot_WritesEveryNotebookAndNamesTheIndex()
     {
         var chapter = NotebookText.Of(NotebookText.Markdown("# Ten\n\nSee [solutions](solutions/10-ten.ipynb)."), NotebookText.Code("40 + 2"));
@@ -142,6 +143,7 @@ public sealed class RunCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public async Task Run_TwoAtOnceAndAThird_AllWriteTheBook()
     {
         _folder.Write("a.ipynb", NotebookText.Of());
@@ -235,6 +237,7 @@ public sealed class RunCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public async Task Run_StoppedWithCtrlC_ExitsWith130AndLeavesNoPart()
     {
         _folder.Write("book/a.html", OwnFile.Mark);

@@ -4,6 +4,7 @@ using Fundamentals.Cli.Serving;
 namespace Fundamentals.Cli.Tests.Serving;
 
 /// <summary>Runs the real SDK on a project that only copies a file.</summary>
+[Trait("Runs", "InCi")]
 public sealed class BrowserEngineTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

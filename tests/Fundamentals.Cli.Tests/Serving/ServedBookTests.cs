@@ -47,6 +47,7 @@ public sealed class ServedBookTests : IDisposable
 
     [Theory]
     [MemberData(nameof(ChangeNames))]
+    [Trait("Runs", "InCi")]
     public async Task Build_AfterAChange_GivesTheSameBookAsABuildFromScratch(string change)
     {
         await BuildAsync(Book);
@@ -97,6 +98,7 @@ public sealed class ServedBookTests : IDisposable
     [InlineData("")]
     [InlineData("null")]
     [InlineData("{\"Version\":2,\"Results\":7}")]
+    [Trait("Runs", "InCi")]
     public async Task Build_WithADamagedCache_StartsOver(string content)
     {
         var expected = await BuildAsync(Book);

@@ -5,6 +5,7 @@ namespace Fundamentals.Cli.Tests.Verifying;
 
 /// <summary>The verb <c>verify</c>.</summary>
 [Collection(CliInProcess.Collection)]
+[Trait("Runs", "InCi")]
 public sealed class VerifyCommandTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
@@ -70,6 +71,7 @@ public sealed class VerifyCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Verify_NoOutputsOutsideAClone_GivesAdviceThatNeedsNoClone()
     {
         _folder.Write("bare.ipynb", NotebookText.Of(NotebookText.Code("1")));
@@ -97,6 +99,7 @@ public sealed class VerifyCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Verify_KeptNotebooksOfOneName_AreBothThere()
     {
         await CommitAsync("a/x.ipynb", NotebookText.Code("1"));
@@ -111,6 +114,7 @@ public sealed class VerifyCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Verify_NotebookThatEndsItsProcess_SaysSoAndVerifiesTheOthers()
     {
         _folder.Write("ends.ipynb", NotebookText.Of(NotebookText.Code("Environment.Exit(7);")));
@@ -144,6 +148,7 @@ public sealed class VerifyCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Verify_LearnersProgress_IsNeitherReadNorWritten()
     {
         _folder.Write(".progress.json", """{"version":1,"solved":["10.1"]}""");
@@ -162,6 +167,7 @@ public sealed class VerifyCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Verify_NotebooksOneAfterAnother_FindNoProgressOfEachOther()
     {
         string[] names = [.. Enumerable.Range(0, Environment.ProcessorCount + 1).Select(i => $"{i}/a.ipynb")];
@@ -193,6 +199,7 @@ public sealed class VerifyCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Verify_StoppedWithCtrlC_ExitsWith130AndEndsTheProcessOfTheNotebook()
     {
         _folder.Write("a.ipynb", NotebookText.Of(NotebookText.Code("System.IO.File.WriteAllText(\"started\", Environment.ProcessId.ToString());\nawait Task.Delay(-1);")));

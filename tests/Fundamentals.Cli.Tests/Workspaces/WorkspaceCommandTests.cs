@@ -5,6 +5,7 @@ using Fundamentals.Notebooks.Documents;
 namespace Fundamentals.Cli.Tests.Workspaces;
 
 [Collection(CliInProcess.Collection)]
+[Trait("Runs", "InCi")]
 public sealed class WorkspaceCommandTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

@@ -4,6 +4,7 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Tests.StartHere;
 
+[Trait("Runs", "InCi")]
 public sealed class CatchUpTests() : AnswerTests<Func<string, CatchUpAnswer>>(Chapter00.CatchUp, cases: 26)
 {
     private readonly Dictionary<string, string> _shared = new(StringComparer.Ordinal);

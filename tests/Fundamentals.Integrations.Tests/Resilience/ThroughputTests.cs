@@ -7,11 +7,12 @@ namespace Fundamentals.Integrations.Tests.Resilience;
 // The wall-clock time is reported in the output and not asserted: it is the machine's.
 public sealed class ThroughputTests(ITestOutputHelper output)
 {
-    private const int Clients = 1_000;
     private const int Retries = 1_000;
 
+    private static readonly int Clients = Sweep.Of(1_000, sample: 20);
+
     [Fact]
-    public void ExecuteAsync_MillionRetries_TakeTheirVirtualTime()
+    public void ExecuteAsync_ManyRetries_TakeTheirVirtualTime()
     {
         var simulation = new Simulation(1, new SimulationOptions { Trace = false });
         var tries = 0;

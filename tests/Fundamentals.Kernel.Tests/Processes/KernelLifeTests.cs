@@ -7,6 +7,7 @@ using NetMQ;
 namespace Fundamentals.Kernel.Tests.Processes;
 
 /// <summary>The kernel as a client starts it, to its end, or so used that no other test could share it.</summary>
+[Trait("Runs", "InCi")]
 public sealed class KernelLifeTests : IDisposable
 {
     private readonly RunningKernel _kernel = new();
@@ -27,6 +28,7 @@ public sealed class KernelLifeTests : IDisposable
 
     // The pool gets a thread more each half second, so that what waits for it here would wait for longer than the test does.
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Cell_ThatBlocksTheThreadPool_HoldsUpNothing()
     {
         var busy = _kernel.Client.Execute("for (var i = 0; i < 400; i++) _ = Task.Run(() => Thread.Sleep(-1)); Console.WriteLine(\"on\"); while (true) { }");
@@ -106,6 +108,7 @@ public sealed class KernelLifeTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Exit_FromACell_EndsTheProcessWithItsCodeAndSaysWhy()
     {
         var (reply, published) = _kernel.Client.Run("Console.WriteLine(\"before\"); Environment.Exit(7);");
@@ -149,6 +152,7 @@ public sealed class KernelLifeTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public void Messages_MutatedThousandsOfTimes_NextGoodOneIsAnswered()
     {
         var random = new Random(1);

@@ -4,6 +4,7 @@ using Fundamentals.Kernel.Tests.Client;
 namespace Fundamentals.Kernel.Tests.Processes;
 
 /// <summary>The kernel as a client starts it: a process of its own, C# in its cells. These tests share one, and leave it as it was.</summary>
+[Trait("Runs", "InCi")]
 public sealed class RunningKernelTests(RunningKernel kernel) : IClassFixture<RunningKernel>
 {
     private readonly JupyterClient _client = kernel.Client;

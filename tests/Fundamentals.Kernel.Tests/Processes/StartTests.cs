@@ -5,6 +5,7 @@ using Fundamentals.Kernel.Tests.Client;
 namespace Fundamentals.Kernel.Tests.Processes;
 
 /// <summary>How the kernel program starts, or says why not, and that it goes when its client does.</summary>
+[Trait("Runs", "InCi")]
 public sealed class StartTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();

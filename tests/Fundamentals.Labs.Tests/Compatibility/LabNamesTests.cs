@@ -40,6 +40,7 @@ public sealed class LabNamesTests : IAsyncDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public async Task LeaderAsync_RaftStore_WaitsForTheLeader()
     {
         var store = await RaftStore.StartAsync(_lab);

@@ -6,6 +6,7 @@ namespace Fundamentals.Labs.Tests.Example;
 public sealed class StockServiceTests
 {
     [Fact]
+    [Trait("Runs", "InCi")]
     public async Task Stock_OneInstancePartitionedFromRedis_IsLinearizable()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "Lab servers require Linux or macOS.");

@@ -13,6 +13,7 @@ public sealed class KilledProcessTests
     [InlineData("alone")]
     [InlineData("with its tree")]
     [InlineData("with its group")]
+    [Trait("Runs", "InCi")]
     public async Task Lab_WhoseProcessIsKilled_LeavesNoServerAndNoFile(string how)
     {
         LabServers.Require();

@@ -18,6 +18,7 @@ public sealed class NotebookRunnerTests
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task RunAsync_CellThatPrintsAMillionLines_KeepsTheStartANoteAndTheEnd()
     {
         var run = await RunAsync(TestNotebook.WithCode("for (var i = 0; i < 1_000_000; i++) Console.WriteLine(i);"));

@@ -10,6 +10,7 @@ using Microsoft.DotNet.Interactive;
 namespace Fundamentals.Notebooks.Tests.Packages;
 
 /// <summary>Packages from a folder that a NuGet.config beside the notebook names: no network, and a cache of its own.</summary>
+[Trait("Runs", "InCi")]
 public sealed class PackageTests : IDisposable
 {
     private static readonly ConcurrentDictionary<string, byte[]> Compiled = [];
@@ -82,6 +83,7 @@ public sealed class PackageTests : IDisposable
     [Theory]
     [InlineData("\n#r \"nuget: Nowhere, 1.0.0\"", "NU1101: Unable to find package Nowhere.")]
     [InlineData("\n#:package Greeting@7.0.0", "NU1102: Unable to find package Greeting with version (>= 7.0.0)")]
+    [Trait("Runs", "InFull")]
     public async Task Package_ThatCannotBeHad_IsAnErrorThatSaysWhy(string code, string message)
     {
         var error = await _session.ErrorAsync(code);

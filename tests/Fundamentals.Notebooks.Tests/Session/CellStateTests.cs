@@ -93,6 +93,7 @@ public sealed class CellStateTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Run_ManyCells_KeepEachOthersState()
     {
         await _session.ValueAsync("var sum = 0;");

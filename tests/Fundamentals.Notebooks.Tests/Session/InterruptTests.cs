@@ -44,6 +44,7 @@ public sealed class InterruptTests : IDisposable
     });
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public async Task Interrupt_AnyCellAtAnyMoment_StopsItAndTheNextOneRuns()
     {
         var count = Sweep.Of(220);
@@ -110,6 +111,7 @@ public sealed class InterruptTests : IDisposable
     [InlineData("try { Console.Write(1); await Task.Delay(-1); } finally { while (true) { } }", "")]
     [InlineData("try { Console.Write(1); await Task.Delay(-1); } finally { await Task.Delay(-1); }", "")]
     [InlineData("using var a = new Hung(); Console.Write(1); while (true) { }", "")]
+    [Trait("Runs", "InCi")]
     public async Task Interrupt_CellWithCleanUp_DoesIt(string code, string written)
     {
         await _session.ValueAsync(

@@ -14,7 +14,7 @@ internal static class AnchorFolder
     {
         var found = Find(name);
         if (found is null)
-            Assert.Skip($"The anchor '{name}' is absent: neither {Variable} nor ../shared/anchors beside the project leads to it.");
+            Assert.Skip($"The optional test data '{name}' is missing. docs/testing.md says where to get it.");
         return found!;
     }
 

@@ -42,6 +42,7 @@ public sealed class ConsistencyModelTests
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public void Implies_EveryArrow_HoldsOnSmallHistories() => Gen.OneOf(Any, Settled, SmallHistory.LastWriteInDoubt).Sample(
         history =>
         {
@@ -53,6 +54,7 @@ public sealed class ConsistencyModelTests
         print: history => HistoryText.Write(history));
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public void Implies_WhereNoArrowLeads_AHistorySeparatesTheTwo()
     {
         var open = (from strong in ConsistencyModel.All

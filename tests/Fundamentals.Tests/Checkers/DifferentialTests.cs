@@ -7,7 +7,7 @@ namespace Fundamentals.Tests.Checkers;
 /// <summary>The checkers against brute force, on many small histories of each model.</summary>
 public sealed class DifferentialTests(ITestOutputHelper output)
 {
-    private static readonly int Histories = Sweep.Of(100_000);
+    private static readonly int Histories = Sweep.Of(100_000, sample: 2_000);
 
     public static TheoryData<string> Models => ["register", "cas-register", "kv", "counter", "set", "queue", "mutex", "fenced-lock"];
 

@@ -22,6 +22,7 @@ public sealed class RecordedHistoriesTests
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public void Check_TenClientsOfAStore_WholeGivesTheSameVerdictAsByKey()
     {
         var history = RecordedHistories.Read("kv/c10-ok.txt");
@@ -33,6 +34,7 @@ public sealed class RecordedHistoriesTests
     [Theory]
     [InlineData("kv/c01-bad.txt")]
     [InlineData("kv/c10-bad.txt")]
+    [Trait("Runs", "InCi")]
     public void Check_BadHistoriesOfAStore_WholeGivesTheSameVerdictAsByKey(string file)
     {
         var history = RecordedHistories.Read(file);

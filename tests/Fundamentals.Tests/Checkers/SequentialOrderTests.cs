@@ -13,6 +13,7 @@ public sealed class SequentialOrderTests(ITestOutputHelper output)
     [InlineData(8, 5, 30)]
     [InlineData(10, 1, 30)]
     [InlineData(10, 8, 200)]
+    [Trait("Runs", "InFull")]
     public void Check_StoreOfSomeThousandOperationsThatLags_FindsAnOrder(int clients, int keys, int lag)
     {
         for (var seed = 1UL; seed <= (Sweep.IsWhole ? 5u : 1u); seed++)
@@ -65,6 +66,7 @@ public sealed class SequentialOrderTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public void Judge_LongerHistories_AgreesWithThePlainSearch() => LaggingReplicas.Any.Sample(
         history =>
         {

@@ -7,7 +7,7 @@ namespace Fundamentals.Tests.Checkers;
 /// <summary>The weaker models against brute force, and the laws by which one implies another.</summary>
 public sealed class WeakModelsTests(ITestOutputHelper output)
 {
-    private static readonly int Histories = Sweep.Of(100_000);
+    private static readonly int Histories = Sweep.Of(100_000, sample: 3_000);
 
     private static readonly Gen<History> Any = Gen.OneOf(SmallHistory.Scattered, SmallHistory.Scattered, SmallHistory.Any(Subject.UniqueWrites));
 
@@ -49,6 +49,7 @@ public sealed class WeakModelsTests(ITestOutputHelper output)
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public void Check_SmallHistories_StrongerModelsImplyWeakerOnes()
     {
         var counts = new int[6];

@@ -41,6 +41,7 @@ public sealed class PowerOfChoicesTests
     [InlineData(2, 10, 1, 5)]
     [InlineData(2, 100, 1, 5)]
     [InlineData(3, 100, 1, 4)]
+    [Trait("Runs", "InFull")]
     public void Load_ManyNodes_LeadsByFewKeysHoweverManyThereAre(int choices, int keysPerNode, int least, int most)
     {
         const int Nodes = 1000;

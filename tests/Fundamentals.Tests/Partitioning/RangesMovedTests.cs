@@ -14,6 +14,7 @@ public sealed class RangesMovedTests
         select (cluster.Ring(), ConsistentHashRing.Weighted(nodes, cluster.Options with { VirtualNodes = points }), cluster);
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public void RangesMovedTo_AnyTwoRings_HoldExactlyThePositionsThatChangeOwner() => TwoRings.Sample((before, after, cluster) =>
     {
         var ranges = before.RangesMovedTo(after);

@@ -9,6 +9,7 @@ public sealed class RingStandardErrorTests
     private static int Rings(int points) => points switch { 1 => 60, 10 => 20, 100 => 8, _ => 2 };
 
     [Theory, MemberData(nameof(RingStandardError.Table), MemberType = typeof(RingStandardError))]
+    [Trait("Runs", "InFull")]
     public void OwnedShare_ThousandNodes_DeviatesAsPublished(int points, double published, double low, double high)
     {
         var shares = Shares(RingStandardError.Nodes, points, Rings(points));

@@ -21,6 +21,7 @@ public sealed class SupermarketTests
         Assert.Equal(time, Supermarket.ExpectedTime(load, choices), 0.00006 * time);
 
     [Theory, MemberData(nameof(Published))]
+    [Trait("Runs", "InFull")]
     public void MeanTime_UpToLoadNineTenths_IsWithinTwoPercent(double load, int choices, double time)
     {
         if (load > 0.9)

@@ -9,6 +9,7 @@ namespace Fundamentals.Tests.Simulator;
 /// thread. Each of these takes the second of real time that the watch needs to be sure.
 /// </summary>
 [SuppressMessage("Usage", "xUnit1031:Do not use blocking task operations in test method", Justification = "To block is what is tested.")]
+[Trait("Runs", "InCi")]
 public sealed class BlockingCallTests
 {
     private const string Waits = "while it waits for paris to answer read x";

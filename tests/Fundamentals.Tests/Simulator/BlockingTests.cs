@@ -168,6 +168,7 @@ public sealed class BlockingTests
 
     /// <summary>A second client types at the console for longer than the watch takes to be sure.</summary>
     [Fact]
+    [Trait("Runs", "InFull")]
     public void Run_ConsoleIsReadMeanwhile_IsLeftAlone()
     {
         var before = Console.In;

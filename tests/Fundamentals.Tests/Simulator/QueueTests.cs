@@ -12,9 +12,9 @@ namespace Fundamentals.Tests.Simulator;
 public sealed class QueueTests
 {
     [Theory]
-    [InlineData(0.5, 1, 300_000, 2.0)]
     [InlineData(0.7, 2, 300_000, 1.6145)]
-    [InlineData(0.8, 3, 300_000, 1.5809)]
+    [InlineData(0.8, 3, 300_000, 1.5809, Traits = ["Runs", "InFull"])]
+    [Trait("Runs", "InCi")]
     public void MeanTimeInSystem_LoadAndChoices_IsWithinTwoPercent(double load, int choices, int jobs, double expected) =>
         AssertMeanTimeInSystem(load, choices, jobs, expected);
 

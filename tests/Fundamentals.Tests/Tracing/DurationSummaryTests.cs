@@ -20,6 +20,7 @@ public sealed class DurationSummaryTests
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public void Percentile_FinerThanAMillionth_IsTheNearestRank()
     {
         var summary = new DurationSummary(Enumerable.Range(1, 3_000_000).Select(i => TimeSpan.FromTicks(i)));

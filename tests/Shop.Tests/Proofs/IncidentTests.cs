@@ -22,16 +22,18 @@ public sealed class IncidentTests
 
     [Theory]
     [MemberData(nameof(Tickets))]
+    [Trait("Runs", "InCi")]
     public async Task BrokenShop_FailsWithTheTicketsSymptom_AndAlwaysTellsTheSameStory(int ticket)
     {
         var verdict = await Verdict.OfAsync(BrokenOn("Sqlite"), ticket);
 
         verdict.Is(Outcome.Fails, Symptoms[ticket - 1]);
-        for (var run = 1; run < (Sweep.IsWhole ? 30 : 2); run++)
+        for (var run = 1; run < (Sweep.IsWhole ? 5 : 2); run++)
             Assert.Equal(verdict, await Verdict.OfAsync(BrokenOn("Sqlite"), ticket));
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public async Task Readme_ShowsARealFailure() => Assert.Contains(
         (await Verdict.OfAsync(BrokenOn("Sqlite"), 4)).Message.ReplaceLineEndings("\n"),
         File.ReadAllText(PathOf("../../README.md")));

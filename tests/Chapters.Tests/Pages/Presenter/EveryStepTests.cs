@@ -4,8 +4,9 @@ using System.Text.RegularExpressions;
 namespace Chapters.Tests.Pages.Presenter;
 
 /// <summary>Presents each chapter at 1280 x 720 with nothing but Page Down.</summary>
+[Collection(WrittenBook.Collection)]
 [Trait("Runs", "InFull")]
-public sealed partial class EveryStepTests(WrittenBook book) : IClassFixture<WrittenBook>
+public sealed partial class EveryStepTests(WrittenBook book)
 {
     private const string Walk = """
         async () => {

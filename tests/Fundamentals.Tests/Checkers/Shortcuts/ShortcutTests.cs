@@ -145,6 +145,7 @@ public sealed class ShortcutTests
     [InlineData("cas-register", 3_000, 0.05, "c0: read x → -1")]
     [InlineData("kv", 3_000, 0.01, "c0: get x → \"old\"")]
     [InlineData("set", 3_000, 0, "c0: contains x -1 → false")]
+    [Trait("Runs", "InFull")]
     public void Check_BusyClients_DecidesInLittleMemory(string model, int length, double timeouts, string blocked)
     {
         var history = BusyClients.Record(model, length, timeouts);

@@ -5,36 +5,29 @@ using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests;
 
-/// <summary>Every notebook, run from top to bottom by the engine.</summary>
-public sealed class EngineTests
+/// <summary>The cells and committed outputs of every notebook.</summary>
+public sealed class NotebookTests
 {
     private const int MaxLinesOfACell = 28;
     private const int MaxLinesOfANode = 280;
 
     [Theory]
-    [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
-    public async Task Run_EveryChart_IsOneBundleOfFigureHtmlAndText(string notebook)
-    {
-        var all = Bundles(await ExecutedNotebook.OfAsync(notebook)).ToList();
-        var bundles = all.FindAll(bundle => bundle.Data.ContainsKey(MimeBundle.Plotly));
-        var hasDiagram = all.Exists(bundle => bundle.Data.ContainsKey("image/svg+xml"));
-        Assert.True(bundles.Count > 0 || hasDiagram || notebook.Contains('/'), $"{notebook} has no picture.");
-        Assert.All(bundles, bundle => Assert.Equal([MimeBundle.Plotly, MimeBundle.Html, MimeBundle.PlainText], bundle.Data.Keys));
-    }
+    [MemberData(nameof(Book.Chapters), MemberType = typeof(Book))]
+    public void EveryChapter_HasAPicture(string notebook) => Assert.Contains(Book.Load(notebook).Cells, cell => cell.HasPicture());
 
     [Theory]
     [MemberData(nameof(Book.ChaptersAndSolutions), MemberType = typeof(Book))]
-    public async Task Run_EveryStubThatStillStands_IsNotSolved(string notebook)
+    public void EveryStubThatStillStands_IsNotSolved(string notebook)
     {
-        var stubs = (await ExecutedNotebook.OfAsync(notebook)).Cells.Where(cell => cell.Source.Contains("throw new NotSolvedException()", StringComparison.Ordinal));
+        var stubs = Book.Load(notebook).Cells.Where(cell => cell.Source.Contains("throw new NotSolvedException()", StringComparison.Ordinal));
         Assert.All(stubs, cell => Assert.Contains("Not solved yet", Assert.Single(cell.Outputs.OfType<ResultOutput>()).Data.Text, StringComparison.Ordinal));
     }
 
     [Theory]
     [MemberData(nameof(Exercises))]
-    public async Task Solutions_OfEveryExercise_AreSolved(string notebook, string exercise)
+    public void Solutions_OfEveryExercise_AreSolved(string notebook, string exercise)
     {
-        var answers = Bundles(await ExecutedNotebook.OfAsync(notebook)).Select(bundle => bundle.Text!).ToList();
+        var answers = Book.Load(notebook).Cells.SelectMany(cell => cell.Bundles()).Select(bundle => bundle.Text!).ToList();
         Assert.Contains(answers, text => text.Contains($"Solved: {exercise} ", StringComparison.Ordinal));
         Assert.DoesNotContain(answers, text => text.Contains($"Not right yet: {exercise} ", StringComparison.Ordinal));
     }
@@ -44,7 +37,7 @@ public sealed class EngineTests
     [MemberData(nameof(Book.Labs), MemberType = typeof(Book))]
     public void Cells_OfEveryNotebook_AreShortAndHaveIds(string notebook)
     {
-        var cells = NotebookDocument.Load(Book.PathOf(notebook)).Cells;
+        var cells = Book.Load(notebook).Cells;
         Assert.Equal(cells.Length, cells.Select(cell => cell.Id).Where(id => id is not null).Distinct(StringComparer.Ordinal).Count());
         Assert.All(
             cells.Where(cell => cell.Kind == CellKind.Code),
@@ -71,11 +64,4 @@ public sealed class EngineTests
             return data;
         }
     }
-
-    private static IEnumerable<MimeBundle> Bundles(NotebookDocument executed) => executed.Cells.SelectMany(cell => cell.Outputs).Select(output => output switch
-    {
-        ResultOutput result => result.Data,
-        DisplayOutput display => display.Data,
-        _ => null,
-    }).OfType<MimeBundle>();
 }

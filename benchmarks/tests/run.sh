@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# Usage: run.sh [COMMIT]
+# Times the README's test command in fresh clones of a baseline (default: edb48dde) and of the current commit.
+set -euo pipefail
+root=$(cd "$(dirname "$0")/../.." && pwd)
+work=$(mktemp -d)
+trap 'rm -rf "$work"' EXIT
+[ ! -d "$root/../shared/anchors" ] || export FUNDAMENTALS_ANCHORS=${FUNDAMENTALS_ANCHORS:-$root/../shared/anchors}
+
+# Usage: measure COMMIT. Prints the seconds.
+measure() (
+    clone=$(mktemp -d "$work/XXXX")
+    git clone --quiet --no-checkout "$root" "$clone"
+    cd "$clone"
+    git checkout --quiet "$(git -C "$root" rev-parse "$1")"
+    # Downloads aren't timed, and neither run may find a warm compiler.
+    { dotnet restore && rm -rf artifacts && dotnet build-server shutdown; } >&2
+    SECONDS=0
+    # A background job ignores Ctrl-C, which some tests send to the programs that they start.
+    env --default-signal=INT dotnet test -c Release >&2 || exit
+    echo "$SECONDS"
+)
+
+baseline=$(measure "${1:-edb48dde}")
+current=$(measure HEAD)
+awk -v before="$baseline" -v now="$current" \
+    'BEGIN { printf "Baseline %d s, current %d s, ratio %.2f\n", before, now, now / before }'
