@@ -1,6 +1,6 @@
 namespace Fundamentals.Tests.Shared;
 
-/// <summary>The tests that a command line asks for. CONTRIBUTING.md describes the tiers.</summary>
+/// <summary>The tests that a command line asks for. docs/testing.md describes the tiers.</summary>
 /// <param name="Arguments">The command line for the test platform, with trait filters instead of the tier.</param>
 /// <param name="IsFull">Whether searches and samples are complete.</param>
 internal sealed record TestSelection(string[] Arguments, bool IsFull)

@@ -7,7 +7,7 @@ using Markdig.Syntax;
 
 namespace Fundamentals.Book.Pages;
 
-/// <summary>A multiple-choice question in a Markdown cell. CONTRIBUTING.md shows its markup.</summary>
+/// <summary>A multiple-choice question in a Markdown cell. docs/writing-a-chapter.md shows its markup.</summary>
 /// <param name="Key">The cell's ID.</param>
 /// <param name="Options">The plain text of each option, starting with its letter.</param>
 /// <param name="Right">The index of the right option.</param>

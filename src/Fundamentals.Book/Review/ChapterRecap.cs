@@ -6,7 +6,7 @@ using Markdig.Syntax;
 
 namespace Fundamentals.Book.Review;
 
-/// <summary>What a chapter contributes to the review and the takeaways. CONTRIBUTING.md lists the markers.</summary>
+/// <summary>What a chapter contributes to the review and the takeaways. docs/writing-a-chapter.md has the markers.</summary>
 /// <param name="Questions">The well-formed multiple-choice questions of its core path.</param>
 /// <param name="Takeaways">The Markdown under "Three things to remember", or an empty string.</param>
 /// <param name="Checks">The Markdown of its code review checks, or an empty string.</param>
