@@ -20,10 +20,16 @@ env:
   DOTNET_CLI_TELEMETRY_OPTOUT: "1"
   # The compiler ends before it pays that .NET watches how its code is used: a build takes a sixth less.
   DOTNET_TieredPGO: "0"
+  # Warnings are errors.
+  FUNDAMENTALS_STRICT: "true"
 
 jobs:
   # With Jupyter, a browser and the labs' servers. Nothing may skip here.
   linux:
+    strategy:
+      fail-fast: false
+      matrix:
+        parts: [quick, notebooks compatibility, libraries labs shop, book, browser]
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
@@ -34,10 +40,28 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
-      - run: .ci/run
+      - run: .ci/run ${{ matrix.parts }}
+
+  # The README's first command in a fresh clone, under the kind of name that a home folder can have.
+  smoke:
+    strategy:
+      fail-fast: false
+      matrix:
+        os: [ubuntu-latest, windows-latest, macos-latest]
+    runs-on: ${{ matrix.os }}
+    timeout-minutes: 30
+    steps:
+      - uses: actions/checkout@v5
+        with:
+          path: Zoë O'Brien
+      - uses: actions/setup-dotnet@v5
+        with:
+          dotnet-version: 10.0.x
+      - run: .ci/smoke
+        shell: bash
+        working-directory: Zoë O'Brien
         env:
-          # Recorded histories of other projects, which this repository does not hold.
-          FUNDAMENTALS_ANCHORS: none
+          FUNDAMENTALS_STRICT: "false"
 
   # Every test with complete searches, one job for each part.
   nightly:
@@ -59,8 +83,18 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         if: matrix.part == 'packages'
       - run: .ci/full ${{ matrix.part }}
-        env:
-          FUNDAMENTALS_ANCHORS: none
+
+  # Fails if a package has a known vulnerability. No other build asks, so an advisory never blocks a pull request.
+  advisories:
+    if: github.event_name == 'schedule' || github.event_name == 'workflow_dispatch'
+    runs-on: ubuntu-latest
+    timeout-minutes: 15
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-dotnet@v5
+        with:
+          dotnet-version: 10.0.x
+      - run: dotnet restore -p:NuGetAudit=true
 
   # Fails if the tests of Core, Checkers and Protocols cover less than 90% of their lines.
   coverage:
