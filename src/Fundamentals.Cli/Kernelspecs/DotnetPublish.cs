@@ -19,8 +19,8 @@ internal static class DotnetPublish
         {
             string[] arguments =
             [
-                "publish", project, "-c", "Release", "-o", folder, "-p:RunAnalyzers=false", "-nologo", "-v", "minimal",
-                $"-p:BuildRoot={buildRoot.FullName}/", .. options,
+                "publish", project, "-c", "Release", "-p:RunAnalyzers=false", "-nologo", "-v", "minimal",
+                FolderProperty("PublishDir", folder), FolderProperty("BuildRoot", buildRoot.FullName), .. options,
             ];
             return await DotnetCommand.RunAsync(DotnetCommand.For(project, arguments), onLine, cancellationToken);
         }
@@ -28,5 +28,12 @@ internal static class DotnetPublish
         {
             buildRoot.Delete(recursive: true);
         }
+    }
+
+    // Unescaped, a comma would end the value and an apostrophe would break the SDK's targets, even with the -o option.
+    private static string FolderProperty(string name, string folder)
+    {
+        var escaped = Path.GetFullPath(folder).Select(c => "%$@';,()*?\"".Contains(c) ? $"%{(int)c:X2}" : $"{c}");
+        return $"-p:{name}={string.Concat(escaped)}/";
     }
 }

@@ -4,6 +4,8 @@
     <RollForward>Major</RollForward>
     <Nullable>enable</Nullable>
     <ImplicitUsings>enable</ImplicitUsings>
+    <!-- Restoring shouldn't wait for the advisory server. Remove this line if you turn the shop into a real service. -->
+    <NuGetAudit>false</NuGetAudit>
     <!-- Ignore any package list in the folders above, such as the course's own. -->
     <ImportDirectoryPackagesProps>false</ImportDirectoryPackagesProps>
   </PropertyGroup>
