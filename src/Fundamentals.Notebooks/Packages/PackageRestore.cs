@@ -18,6 +18,9 @@ internal sealed partial class PackageRestore(string workingDirectory, PackageCac
     private static readonly TimeSpan ExitTime = TimeSpan.FromSeconds(8);
     private static readonly CancellationTokenSource Exiting = new();
 
+    // The SDK passes --source on to MSBuild as a property, whose value a comma would end.
+    private string CacheSource => cache.Folder.Replace(",", "%2C", StringComparison.Ordinal);
+
     /// <summary>Restores.</summary>
     /// <param name="packages">Names with the versions asked for; <c>*</c> is the newest stable one, <c>1.*</c> floats.</param>
     /// <param name="sources">Where to look besides the sources of the NuGet.config: addresses, or folders relative to the working directory.</param>
@@ -57,7 +60,7 @@ internal sealed partial class PackageRestore(string workingDirectory, PackageCac
             var errors = await RunToolAsync(project, [], cancellationToken);
             // Without a network, what was restored before can still be had.
             if (errors.Any(error => error.Contains("NU1301", StringComparison.Ordinal)))
-                errors = await RunToolAsync(project, ["--source", cache.Folder], cancellationToken) is { Count: 0 } ? [] : errors;
+                errors = await RunToolAsync(project, ["--source", CacheSource], cancellationToken) is { Count: 0 } ? [] : errors;
             if (errors.Count > 0)
                 throw new PackageException(string.Join('\n', errors.Distinct(StringComparer.Ordinal)));
             var assets = await File.ReadAllTextAsync(Path.Combine(folder.FullName, "obj", "project.assets.json"), cancellationToken);
