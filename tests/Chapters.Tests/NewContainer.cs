@@ -15,7 +15,7 @@ public sealed class NewContainer : IDisposable
 {
     public const string Collection = "The new container";
 
-    private readonly TemporaryFolder _folder = new();
+    private readonly TemporaryFolder _folder = new(TemporaryFolder.Awkward);
     private readonly Lazy<Task> _created;
 
     public NewContainer() => _created = new(CreateAsync);
@@ -71,6 +71,7 @@ public sealed class NewContainer : IDisposable
 
     private async Task CreateAsync()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "The container runs Linux.");
         await CopyWhatGitKnowsAsync();
         if (!Sweep.IsWhole)
         {

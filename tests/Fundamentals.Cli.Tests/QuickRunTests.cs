@@ -2,23 +2,24 @@ using Fundamentals.Cli.Running;
 
 namespace Fundamentals.Cli.Tests;
 
-/// <summary>The CLI's shortcut for <c>dotnet run</c>, on a small program with one library.</summary>
+/// <summary>The CLI's shortcut for <c>dotnet run</c>, on a small program with one library and the course's build settings.</summary>
 [Trait("Runs", "InFull")]
 public sealed class QuickRunTests : IDisposable
 {
-    private readonly TemporaryFolder _folder = new();
+    private readonly TemporaryFolder _folder = new(TemporaryFolder.Awkward);
 
     public QuickRunTests()
     {
+        File.Copy(Path.Combine(Repository.Own!.Root, "Directory.Build.props"), _folder["Course.props"]);
         _folder.Write("Directory.Build.props", """
             <Project>
+              <Import Project="Course.props" />
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
                 <Checkout>$(MSBuildThisFileDirectory)</Checkout>
-                <BuildRoot>$(Checkout)artifacts/</BuildRoot>
-                <BaseIntermediateOutputPath>$(BuildRoot)obj/$(MSBuildProjectName)/</BaseIntermediateOutputPath>
-                <OutputPath>$(BuildRoot)bin/$(MSBuildProjectName)/</OutputPath>
+                <GenerateDocumentationFile>false</GenerateDocumentationFile>
+                <RunAnalyzers>false</RunAnalyzers>
               </PropertyGroup>
+              <ItemGroup><PackageReference Remove="@(PackageReference)" /></ItemGroup>
             </Project>
             """);
         _folder.Write("src/App/App.csproj", """

@@ -1,9 +1,13 @@
 namespace Fundamentals.Tests.Shared;
 
 /// <summary>A folder of a test's own, gone when the test is.</summary>
-internal sealed class TemporaryFolder : IDisposable
+/// <param name="prefix">The start of its name.</param>
+internal sealed class TemporaryFolder(string prefix = "fundamentals-") : IDisposable
 {
-    public string Path { get; } = Directory.CreateTempSubdirectory("fundamentals-").FullName;
+    /// <summary>A prefix with the characters of ordinary folder names that mean something to MSBuild, XML, URLs or shells.</summary>
+    public const string Awkward = "Zoë O'Brien & 李, C# (home) ";
+
+    public string Path { get; } = Directory.CreateTempSubdirectory(prefix).FullName;
 
     /// <summary>Gets the full path of something in the folder.</summary>
     public string this[string name] => System.IO.Path.Combine(Path, name.Replace('/', System.IO.Path.DirectorySeparatorChar));

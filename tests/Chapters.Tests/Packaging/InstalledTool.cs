@@ -18,7 +18,7 @@ public sealed class InstalledTool : IDisposable
     public string Feed => _folder["feed"];
 
     /// <summary>Gets the folder in which the packages were built.</summary>
-    public string Clone => _folder["a clone"];
+    public string Clone => _folder[$"{TemporaryFolder.Awkward}clone"];
 
     public string Program => _folder["tools/fundamentals"];
 
