@@ -36,6 +36,7 @@ public sealed class OwnFileTests : IDisposable
     [Fact]
     public void Write_LinkToAFileOfSomebody_IsRefusedAndTheFileStays()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating a link needs privileges.");
         File.CreateSymbolicLink(_folder["x.html"], _folder.Write("notes", "mine"));
 
         Assert.Throws<ForeignFileException>(() => OwnFile.Write("--output", _folder["x.html"], "new"));

@@ -39,6 +39,7 @@ public sealed class ProgressFileTests : IDisposable
     [Fact]
     public void MarkSolved_FileKeptElsewhereByALink_ChangesItThere()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating a link needs privileges.");
         var elsewhere = Path.Combine(_folder.Path, "synchronized.json");
         File.WriteAllText(elsewhere, """{"version": 1, "solved": ["10.1"]}""");
         File.CreateSymbolicLink(_folder.Progress.Path, "synchronized.json");

@@ -1,19 +1,15 @@
 using System.Diagnostics;
+using Fundamentals.Publishing.Pictures;
 
 namespace Fundamentals.Tests.Shared;
 
 /// <summary>A headless browser that opens a page from disk, and reaches this machine and no other.</summary>
 internal static class Chromium
 {
-    private static readonly string[] Names = ["chromium", "chromium-browser", "google-chrome", "google-chrome-stable"];
-
-    public static string? Program { get; } = (Environment.GetEnvironmentVariable("PATH") ?? string.Empty)
-        .Split(Path.PathSeparator)
-        .SelectMany(folder => Names.Select(name => Path.Combine(folder, name)))
-        .FirstOrDefault(File.Exists);
+    public static string? Program { get; } = InstalledChromium.Find();
 
     public static void Require() =>
-        Assert.SkipWhen(Program is null, "No Chromium on the PATH. On Debian and Ubuntu: apt-get install chromium");
+        Assert.SkipWhen(Program is null, "No Chromium, Chrome or Edge was found. On Debian and Ubuntu: apt-get install chromium");
 
     /// <summary>Opens a page, and returns the document after its scripts have run, and what the console said.</summary>
     public static async Task<(string Dom, string Console)> OpenAsync(string page, string? screenshot = null)

@@ -36,6 +36,8 @@ internal sealed class LinkResolver(BookPlan plan, string page, string path)
         ArgumentNullException.ThrowIfNull(link);
         if (link.Length == 0 || link[0] == '#')
             return link;
+        if (IsFromRoot(link))
+            return null;
         if (Uri.TryCreate(link, UriKind.Absolute, out var address))
             return Schemes.Contains(address.Scheme, StringComparer.Ordinal) ? link : null;
         var (file, fragment) = Split(link);
@@ -61,13 +63,16 @@ internal sealed class LinkResolver(BookPlan plan, string page, string path)
     /// <param name="link">The link as written.</param>
     public string ResolveImage(string link)
     {
-        if (Uri.TryCreate(link, UriKind.Absolute, out _))
+        if (IsFromRoot(link) || Uri.TryCreate(link, UriKind.Absolute, out _))
             return link;
         var target = PathOf(Split(link).File);
         if (!File.Exists(target) || !InputFile.HasContent(target) || RepositoryFiles.Find(plan.RepositoryRoot ?? _folder, target) is not { } file || EmbeddedPicture.TypeOf(file) is not { } type)
             return Resolve(link) ?? link;
         return EmbeddedPicture.Address(type, Convert.ToBase64String(InputFile.ReadBytes(file)))!;
     }
+
+    // Uri takes such a link for an absolute address on Unix, but not on Windows.
+    private static bool IsFromRoot(string link) => link.StartsWith('/');
 
     private static (string File, string Fragment) Split(string link)
     {

@@ -15,7 +15,7 @@ internal sealed class WorkspaceLinks(IReadOnlyDictionary<string, string> names)
     public string RewriteMarkdown(string markdown, string path)
     {
         var edits = MarkdownHtml.Parse(markdown).Descendants<LinkInline>()
-            .Where(link => link.Url is [not '#', ..] url && !Uri.TryCreate(url, UriKind.Absolute, out _))
+            .Where(link => link.Url is [not ('#' or '/'), ..] url && !Uri.TryCreate(url, UriKind.Absolute, out _))
             .Where(link => link.Reference is null)
             .SelectMany(link => Edits(link, path));
         var text = new StringBuilder(markdown);

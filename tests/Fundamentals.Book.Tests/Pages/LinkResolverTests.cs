@@ -82,6 +82,7 @@ public sealed class LinkResolverTests : IDisposable
     [Fact]
     public void Resolve_LinkToAFileOutside_IsNeverShown()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating a link needs privileges.");
         using var mine = new TemporaryFolder();
         mine.Write("a.md", "private");
         mine.Write("a.png", "private");

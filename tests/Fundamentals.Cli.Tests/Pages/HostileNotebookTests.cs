@@ -15,6 +15,7 @@ public sealed partial class HostileNotebookTests : IDisposable
     [Fact]
     public async Task Page_OfAHostileNotebook_RunsNoScriptAndSendsNothing()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating a link needs privileges.");
         Chromium.Require();
         _folder.Write("mine/photo.png", "private");
         _folder.Write("course/notebooks/a.ipynb", new HostileNotebook(_calls.Address).Text());

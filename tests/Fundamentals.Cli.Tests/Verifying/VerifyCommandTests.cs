@@ -87,6 +87,7 @@ public sealed class VerifyCommandTests : IDisposable
     [InlineData("link")]
     public async Task Verify_KeptWhereANotebookIs_IsRefusedAndTheNotebookStays(string keep)
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating a link needs privileges.");
         var committed = NotebookText.Of(NotebookText.Code("1"));
         _folder.Write("notebooks/a.ipynb", committed);
         Directory.CreateSymbolicLink(_folder["link"], _folder["notebooks"]);

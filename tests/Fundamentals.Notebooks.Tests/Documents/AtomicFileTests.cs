@@ -21,6 +21,7 @@ public sealed class AtomicFileTests : IDisposable
     [Fact]
     public void Write_ThroughLinks_ReplacesWhatTheyLeadTo()
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "Creating a link needs privileges.");
         _folder.Write("real/notes", "old");
         File.CreateSymbolicLink(_folder["second"], Path.Combine("real", "notes"));
         File.CreateSymbolicLink(_folder["first"], "second");
