@@ -43,6 +43,6 @@ internal sealed class WorkspaceLinks(IReadOnlyDictionary<string, string> names)
     {
         if (!names.TryGetValue(Path.GetFullPath(relativePath, Path.GetDirectoryName(from)!), out var target))
             return null;
-        return Path.GetRelativePath(Path.GetDirectoryName($"/{names[from]}")!, $"/{target}").Replace('\\', '/');
+        return Path.GetRelativePath(Path.GetDirectoryName($"./{names[from]}")!, target).Replace('\\', '/');
     }
 }
