@@ -32,7 +32,7 @@ public sealed class ConsensusFailureRateTests(Releases releases)
         var experiment = chapter.WithCells(
             definitions.Select(id => cells[id]).Append(cells["failure-rates"].WithSource(CountFailures)));
 
-        var executed = await release.RunAsync(release.SaveWithCurrentSetup(experiment));
+        var executed = await releases.RunAsync(release.SaveWithCurrentSetup(experiment));
 
         var result = Assert.IsType<ResultOutput>(Assert.Single(executed.Cells[^1].Outputs));
         Assert.Equal("9 10 3", result.Data.Text);

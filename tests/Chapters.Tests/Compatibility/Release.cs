@@ -1,15 +1,13 @@
 using System.IO.Compression;
 using System.Text.Json.Nodes;
-using Fundamentals.Cli.Executing;
 using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests.Compatibility;
 
 /// <summary>A release (see snapshot.sh), unpacked so that its own setup.csx loads the current libraries.</summary>
-public class Release : IAsyncDisposable
+public sealed class Release : IAsyncDisposable
 {
     private readonly TemporaryFolder _folder;
-    private readonly NotebookWorker _worker;
 
     internal Release(string commit)
     {
@@ -21,7 +19,6 @@ public class Release : IAsyncDisposable
             File.Copy(file, _folder[$"{libraries}/{Path.GetFileName(file)}"]);
 
         _folder.Write("current/setup.csx", File.ReadAllText(Book.PathOf("setup.csx")));
-        _worker = new NotebookWorker(_folder.Path);
     }
 
     public string ApiFolder => _folder["api"];
@@ -52,41 +49,9 @@ public class Release : IAsyncDisposable
         return NotebookDocument.Load(_folder.Write(path, notebook.ToJson()));
     }
 
-    /// <summary>Runs a notebook, and fails the test if a cell fails.</summary>
-    public async Task<NotebookDocument> RunAsync(NotebookDocument notebook)
+    public ValueTask DisposeAsync()
     {
-        var execution = await _worker.RunAsync(notebook, _ => { }, TestContext.Current.CancellationToken);
-        Assert.True(execution.Failure is null, execution.Failure);
-        return execution.Executed!;
-    }
-
-    /// <summary>
-    /// Gets a released notebook with the outputs that it has on the current libraries. If its code is unchanged, it
-    /// needn't run again, because <c>verify</c> checks the current notebook's committed outputs.
-    /// </summary>
-    public async Task<NotebookDocument> WithCurrentOutputsAsync(string name)
-    {
-        var (released, current) = (Load(name), NotebookDocument.Load(Book.PathOf($"{name}.ipynb")));
-        var isUnchanged = _folder.Read("notebooks/setup.csx") == _folder.Read("current/setup.csx")
-            && CodeOf(released).SequenceEqual(CodeOf(current));
-        return isUnchanged ? current : await RunAsync(released);
-
-        static IEnumerable<string> CodeOf(NotebookDocument notebook) =>
-            notebook.Cells.Where(cell => cell.Kind == CellKind.Code).Select(cell => cell.Source);
-    }
-
-    public async ValueTask DisposeAsync()
-    {
-        await _worker.DisposeAsync();
         _folder.Dispose();
-        GC.SuppressFinalize(this);
+        return ValueTask.CompletedTask;
     }
 }
-
-public sealed class Release953787d() : Release("953787d")
-{
-    public const string Collection = "Release 953787d";
-}
-
-[CollectionDefinition(Release953787d.Collection)]
-public sealed class Release953787dDefinition : ICollectionFixture<Release953787d>;

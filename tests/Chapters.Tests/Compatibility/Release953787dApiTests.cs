@@ -3,10 +3,11 @@ using System.Xml.Linq;
 namespace Chapters.Tests.Compatibility;
 
 /// <summary>The API of release 953787d is intact, apart from what docs/upgrading.md lists.</summary>
-[Collection(Release953787d.Collection)]
-public sealed class Release953787dApiTests(Release953787d release)
+[Collection(Releases.Collection)]
+public sealed class Release953787dApiTests(Releases releases)
 {
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Libraries_ComparedWithTheRelease_BreakOnlyWhatIsDocumented()
     {
         var documented = UpgradingPage.Pairs("Type").ToList();
@@ -33,7 +34,7 @@ public sealed class Release953787dApiTests(Release953787d release)
     private async Task<List<(string Type, string Member)>> FindBreaksAsync()
     {
         using var folder = new TemporaryFolder();
-        var released = Directory.GetFiles(release.ApiFolder);
+        var released = Directory.GetFiles(releases[Releases.First].ApiFolder);
 
         var (exitCode, report) = await ApiCompat.CompareAsync(
             released, ApiCompat.CurrentBuildsOf(released),

@@ -7,30 +7,24 @@ namespace Chapters.Tests.Compatibility;
 [Collection(Releases.Collection)]
 public sealed class ReleasedChapterTests(Releases releases)
 {
-    public static TheoryData<string, string> Chapters => Releases.NotebooksIn("", ("4e19bcd", "00-start-here"));
+    public static TheoryData<string> Commits => [.. Releases.WithBook];
 
     [Theory]
-    [MemberData(nameof(Releases.All), MemberType = typeof(Releases))]
+    [MemberData(nameof(Commits))]
     public void Book_ForEveryChapterOfARelease_HasItsCellsWithoutOutputs(string commit)
     {
         var folder = releases[commit].NotebookFolder;
 
         Assert.All(Directory.GetFiles(folder, "*.ipynb"), file =>
         {
-            var offered = ReleasedChapter.Of(file).Select(chapter => chapter.Load(folder)).ToList();
+            var offered = ReleasedChapter.Of(file).Single(chapter => chapter.DateText == Releases.DateOf(commit))
+                .Load(folder);
 
-            Assert.Contains(offered, notebook => CellsOf(notebook).SequenceEqual(CellsOf(NotebookDocument.Load(file))));
-            Assert.Empty(offered.SelectMany(notebook => notebook.Cells).SelectMany(cell => cell.Outputs));
+            Assert.Equal(CellsOf(NotebookDocument.Load(file)), CellsOf(offered));
+            Assert.Empty(offered.Cells.SelectMany(cell => cell.Outputs));
         });
 
         static IEnumerable<(string?, string)> CellsOf(NotebookDocument notebook) =>
             notebook.Cells.Select(cell => (cell.Id, cell.Source));
     }
-
-    // The browser and a workspace have only the current setup.csx.
-    [Theory]
-    [MemberData(nameof(Chapters))]
-    [Trait("Runs", "InFull")]
-    public Task Chapter_WithTheCurrentSetup_Runs(string commit, string chapter) =>
-        releases[commit].RunAsync(releases[commit].SaveWithCurrentSetup(releases[commit].Load(chapter)));
 }

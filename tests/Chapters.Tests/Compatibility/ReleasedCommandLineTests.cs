@@ -1,4 +1,5 @@
 using System.CommandLine.Parsing;
+using System.IO.Compression;
 using System.Text.RegularExpressions;
 using Fundamentals.Cli.Commands;
 
@@ -40,8 +41,13 @@ public sealed partial class ReleasedCommandLineTests
 
     private static List<string> HelpTexts(string commit)
     {
-        using var snapshot = Release.Unpack(commit);
-        return [.. Directory.GetFiles(snapshot["help"]).Select(File.ReadAllText)];
+        using var snapshot = ZipFile.OpenRead(Release.PathOf($"{commit}.zip"));
+        return
+        [
+            .. from entry in snapshot.Entries
+               where entry.Length > 0 && entry.FullName.StartsWith("help/", StringComparison.Ordinal)
+               select new StreamReader(entry.Open()).ReadToEnd(),
+        ];
     }
 
     private static IEnumerable<string> CallsIn(string help)

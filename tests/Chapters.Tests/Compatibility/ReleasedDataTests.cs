@@ -1,7 +1,9 @@
 using System.Text.Json.Nodes;
 using Chapters.Tests.Playground;
+using Fundamentals.Book.Pages;
 using Fundamentals.Notebooks.Dependencies;
 using Fundamentals.Notebooks.Documents;
+using Fundamentals.Playground.Missions;
 
 namespace Chapters.Tests.Compatibility;
 
@@ -57,6 +59,33 @@ public sealed class ReleasedDataTests(Releases releases)
         Assert.NotEmpty(originals);
         Assert.All(originals, original =>
             Assert.Equal((string?)original!["hash"], MutationRecord.HashOf((string)original["code"]!)));
+    }
+
+    // The page shows a saved answer only while this hash matches the book's question.
+    [Theory]
+    [MemberData(nameof(Releases.WithReviewAndShop), MemberType = typeof(Releases))]
+    public void SavedAnswers_ToUnchangedQuestions_StillMatchTheirRevision(string commit)
+    {
+        var answers = Release.ReadSample(commit, "export")["answers"]!.AsArray();
+
+        Assert.NotEmpty(answers);
+        Assert.All(answers, answer =>
+        {
+            var chapter = releases[commit].Load(Path.ChangeExtension((string)answer!["page"]!, null));
+            var cell = chapter.Cells.Single(cell => cell.Id == (string?)answer["key"]);
+            var question = QuizQuestion.Mark(cell, MarkdownHtml.Parse(cell.Source), out _)!;
+            Assert.Equal((string?)answer["revision"], question.Revision);
+        });
+    }
+
+    [Theory]
+    [MemberData(nameof(Releases.WithReviewAndShop), MemberType = typeof(Releases))]
+    public void SolvedMissions_OfTheRelease_KeepTheirIds(string commit)
+    {
+        var solved = TextsOf(Release.ReadSample(commit, "export")["missions"]).ToList();
+
+        Assert.NotEmpty(solved);
+        Assert.Empty(solved.Except(Mission.All.Select(mission => mission.Id)));
     }
 
     private static IEnumerable<string> TextsOf(JsonNode? list) => list!.AsArray().GetValues<string>();

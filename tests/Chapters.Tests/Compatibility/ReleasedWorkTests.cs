@@ -1,3 +1,4 @@
+using System.Text.Json.Nodes;
 using Chapters.Tests.Pages;
 using static Microsoft.Playwright.Assertions;
 
@@ -9,7 +10,7 @@ namespace Chapters.Tests.Compatibility;
 public sealed class ReleasedWorkTests(LiveBook book, FrozenLiveBook frozen)
 {
     [Theory]
-    [MemberData(nameof(Releases.WithSamples), MemberType = typeof(Releases))]
+    [MemberData(nameof(Releases.SomeWithSamples), MemberType = typeof(Releases))]
     public async Task Storage_OfTheRelease_ShowsTheWorkAndTheSettings(string commit)
     {
         var open = await book.OpenAsync();
@@ -18,13 +19,42 @@ public sealed class ReleasedWorkTests(LiveBook book, FrozenLiveBook frozen)
         await open.GoAsync(new Uri(new Uri(open.Page.Url), "index.html").AbsoluteUri);
 
         await Expect(open.Page.Locator("html[data-theme=dark][data-predict=off]")).ToBeAttachedAsync();
-        await Expect(open.Page.Locator(".continue")).ToHaveJSPropertyAsync("hash", "#summary");
+        var anchor = Release.ReadSample(commit, "export")["bookmark"]!["anchor"];
+        await Expect(open.Page.Locator(".continue")).ToHaveJSPropertyAsync("hash", $"#{anchor}");
         await open.Page.EvaluateAsync("book.setAsking(true)");
         await open.GoAsync(await open.Page.Locator(".continue").EvaluateAsync<string>("link => link.href"));
         await ExpectWorkAsync(open, commit);
     }
 
+    // See answerQuestions and review in capture-browser.mjs.
+    [Theory]
+    [MemberData(nameof(Releases.WithReviewAndShop), MemberType = typeof(Releases))]
+    [Trait("Runs", "InFull")]
+    public async Task Storage_WithAnswersReviewsAndMissions_IsShownAndExportedWhole(string commit)
+    {
+        var released = Release.ReadSample(commit, "export");
+        var open = await book.OpenAsync();
+        await open.ReplaceStorageAsync(Release.ReadSample(commit, "storage"));
+
+        await open.ReopenAsync();
+
+        await Expect(open.Page.Locator(".question .wrong > .option[aria-pressed=true]").First).ToBeVisibleAsync();
+        var file = await open.DownloadAsync("Export all work");
+        var exported = JsonNode.Parse(await File.ReadAllTextAsync(file, TestContext.Current.CancellationToken))!;
+        Assert.All(["answers", "reviews", "missions"], part =>
+            Assert.Equal(ItemsOf(released[part]), ItemsOf(exported[part])));
+        await open.GoAsync(new Uri(new Uri(open.Page.Url), "review.html").AbsoluteUri);
+        await Expect(open.Page.Locator(".review-chapters li:has(:checked)")).ToContainTextAsync(["00 ·"]);
+        await Expect(open.Page.Locator(".review-chapters li", new() { HasText = "Paused" })).ToContainTextAsync("04 ·");
+        Assert.Empty(open.Problems);
+
+        // The order is that of local storage, which a browser doesn't guarantee.
+        static IEnumerable<string> ItemsOf(JsonNode? list) =>
+            list!.AsArray().Select(item => item!.ToJsonString()).Order(StringComparer.Ordinal);
+    }
+
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Storage_InTheChapterThatItCameFrom_IsAllInPlace()
     {
         var open = await frozen.OpenAsync();

@@ -10,25 +10,54 @@ public sealed partial class ReleasedWorkspaceTests
 {
     // See capture_workspace in snapshot.sh.
     private static readonly string[] Edited = ["00-start-here.ipynb", "README.md", "challenges/1-unique-ids.ipynb"];
-    private static readonly string[] Untouched = ["07-consensus.ipynb", "docs/glossary.md", "setup.csx"];
+
+    private static readonly string[] ShopRepairs =
+        ["shop/Shop/Payments/PaymentClient.cs", "shop/Shop/Payments/ChargeOutcome.cs"];
+
+    private static readonly string[] Untouched =
+        ["07-consensus.ipynb", "docs/glossary.md", "setup.csx", "shop/Shop/Program.cs"];
+
+    private static readonly Lazy<IReadOnlyList<WorkspaceFile>> Course =
+        new(() => WorkspaceContents.Of(new Repository(Book.Root)));
 
     [Theory]
-    [MemberData(nameof(Releases.WithSamples), MemberType = typeof(Releases))]
+    [MemberData(nameof(Releases.SomeWithSamples), MemberType = typeof(Releases))]
     public void Update_ToTheCurrentCourse_KeepsEditsAndProgressAndRenewsTheRest(string commit)
     {
         using var snapshot = Release.Unpack(commit);
-        var course = WorkspaceContents.Of(new Repository(Book.Root));
-        var edits = Edited.Select(name => snapshot.Read($"workspace/{name}")).ToList();
+        var edited = EditedIn(commit);
+        var edits = edited.Select(name => snapshot.Read($"workspace/{name}")).ToList();
 
-        var report = new Workspace(snapshot["workspace"]).Update(course, [], TestContext.Current.CancellationToken);
+        var report = new Workspace(snapshot["workspace"]).Update(Course.Value, [], TestContext.Current.CancellationToken);
 
         Assert.Empty(report.Warnings);
-        Assert.Equal(edits, Edited.Select(name => snapshot.Read($"workspace/{name}")));
+        Assert.Equal(edits, edited.Select(name => snapshot.Read($"workspace/{name}")));
         Assert.Equal(["0.1"], SolvedIn(snapshot["workspace"]));
         Assert.Equal(["C1.1", "C1.2"], SolvedIn(snapshot["workspace/challenges"]));
-        Assert.All(course.ExceptBy(Edited, file => file.Name), file => Assert.Equal(
+        Assert.All(Course.Value.ExceptBy(edited, file => file.Name), file => Assert.Equal(
             file.Fingerprint,
             new WorkspaceFile(file.Name, File.ReadAllBytes(snapshot[$"workspace/{file.Name}"])).Fingerprint));
+    }
+
+    [Theory]
+    [MemberData(nameof(Releases.WithReviewAndShop), MemberType = typeof(Releases))]
+    [Trait("Runs", "InFull")]
+    public async Task Init_WithAPartlyRepairedShop_LeavesOneThatBuildsAndPassesThoseTickets(string commit)
+    {
+        using var snapshot = Release.Unpack(commit);
+        var cli = Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll");
+
+        await SucceedAsync(Book.Root, cli, "init", snapshot["workspace"]);
+
+        // The shop fails both tickets without the learner's repairs.
+        await SucceedAsync(snapshot["workspace/shop"], "test", "--filter-class", "*HappyPath", "*Ticket01", "*Ticket02");
+
+        static async Task SucceedAsync(string folder, params string[] arguments)
+        {
+            using var run = new ProgramRun("dotnet", arguments, folder);
+            var (exitCode, output, error) = await run.EndAsync();
+            Assert.True(exitCode == 0, output + error);
+        }
     }
 
     // A file that still matches the course needs no fingerprint, so this uses a course without any files.
@@ -40,7 +69,7 @@ public sealed partial class ReleasedWorkspaceTests
 
         new Workspace(snapshot["workspace"]).Update([], [], TestContext.Current.CancellationToken);
 
-        Assert.Equal(Edited, Edited.Concat(Untouched).Where(name => snapshot.Has($"workspace/{name}")));
+        Assert.Equal(EditedIn(commit), EditedIn(commit).Concat(Untouched).Where(name => snapshot.Has($"workspace/{name}")));
     }
 
     [Theory]
@@ -48,7 +77,7 @@ public sealed partial class ReleasedWorkspaceTests
     public void SourceFiles_ThatReleasedChaptersLinkTo_StayInPlaceUnlessRenamed(string commit)
     {
         using var snapshot = Release.Unpack(commit);
-        var files = WorkspaceContents.Of(new Repository(Book.Root)).Select(file => file.Name).ToList();
+        var files = Course.Value.Select(file => file.Name).ToList();
 
         var links = Directory.GetFiles(snapshot["notebooks"], "*.ipynb")
             .SelectMany(chapter => SourceLink().Matches(File.ReadAllText(chapter)).Select(link => link.Value))
@@ -61,6 +90,9 @@ public sealed partial class ReleasedWorkspaceTests
 
     [GeneratedRegex(@"src/[\w./]+\.cs\b", RegexOptions.None, 1000)]
     private static partial Regex SourceLink();
+
+    private static string[] EditedIn(string commit) =>
+        Releases.WithReviewAndShop.Any(row => row.Data == commit) ? [.. Edited, .. ShopRepairs] : Edited;
 
     private static IEnumerable<string> SolvedIn(string folder) =>
         ProgressFile.In(folder).Read().Solved.Order(StringComparer.Ordinal);

@@ -1,33 +1,76 @@
 using System.IO.Compression;
+using Fundamentals.Cli.Executing;
+using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests.Compatibility;
 
-/// <summary>The releases since 953787d. Each is unpacked when a test first needs it.</summary>
+/// <summary>The releases, each unpacked when a test first needs it, and one process that runs their notebooks.</summary>
 public sealed class Releases : IAsyncDisposable
 {
     public const string Collection = "Releases";
 
-    private static readonly string[] Commits = ["4e19bcd", "a566b0b"];
+    /// <summary>The only release whose API has changed, and which had no book to save work in.</summary>
+    public const string First = "953787d";
+
+    // Oldest first. The learners' docs name a release by its date.
+    private static readonly OrderedDictionary<string, string> Dates = new()
+    {
+        [First] = "30 November 2026",
+        ["4e19bcd"] = "25 December 2026",
+        ["a566b0b"] = "26 December 2026",
+        ["edb48dde"] = "28 December 2026",
+    };
 
     private readonly Dictionary<string, Lazy<Release>> _releases =
-        Commits.ToDictionary(commit => commit, commit => new Lazy<Release>(() => new Release(commit)));
+        Dates.Keys.ToDictionary(commit => commit, commit => new Lazy<Release>(() => new Release(commit)));
 
-    public static TheoryData<string> All => [.. Commits];
+    private readonly NotebookWorker _worker = new(Path.GetTempPath());
+
+    public Releases() => Outputs = new CurrentOutputs(RunAsync);
+
+    public static IEnumerable<string> All => Dates.Keys;
+
+    public static string Newest => Dates.Keys.Last();
+
+    /// <summary>Gets those with a live book, which is all but the first.</summary>
+    public static IEnumerable<string> WithBook => Since("4e19bcd");
 
     /// <summary>Gets those with a workspace, help texts and the samples from capture-browser.mjs.</summary>
-    public static TheoryData<string> WithSamples => [.. Commits.Except(["4e19bcd"])];
+    public static TheoryData<string> WithSamples => [.. Since("a566b0b")];
+
+    /// <summary>Gets those whose samples include questions, a review, missions and a shop.</summary>
+    public static TheoryData<string> WithReviewAndShop => [.. Since("edb48dde")];
+
+    /// <summary>Gets <see cref="WithSamples"/> in a full run, and otherwise only the newest, for slower tests.</summary>
+    public static TheoryData<string> SomeWithSamples => Sweep.IsWhole ? WithSamples : [Newest];
+
+    internal CurrentOutputs Outputs { get; }
 
     public Release this[string commit] => _releases[commit].Value;
 
-    /// <summary>Lists every release's notebooks in a folder in a full run, and otherwise only the samples.</summary>
-    public static TheoryData<string, string> NotebooksIn(string folder, params (string, string)[] samples) =>
-        [.. Sweep.IsWhole ? Commits.SelectMany(commit => NotebooksOf(commit, folder)) : samples];
+    public static string DateOf(string commit) => Dates[commit];
+
+    /// <summary>Lists the releases' notebooks in a folder in a full run, and otherwise only the samples.</summary>
+    public static TheoryData<string, string> NotebooksIn(
+        IEnumerable<string> commits, string folder, params (string, string)[] samples) =>
+        [.. Sweep.IsWhole ? commits.SelectMany(commit => NotebooksOf(commit, folder)) : samples];
+
+    /// <summary>Runs a notebook, and fails the test if a cell fails.</summary>
+    public async Task<NotebookDocument> RunAsync(NotebookDocument notebook)
+    {
+        var execution = await _worker.RunAsync(notebook, _ => { }, TestContext.Current.CancellationToken);
+        Assert.True(execution.Failure is null, execution.Failure);
+        return execution.Executed!;
+    }
 
     public async ValueTask DisposeAsync()
     {
+        await _worker.DisposeAsync();
         foreach (var release in _releases.Values.Where(release => release.IsValueCreated))
             await release.Value.DisposeAsync();
     }
+
+    private static IEnumerable<string> Since(string commit) => Dates.Keys.Skip(Dates.IndexOf(commit));
 
     private static List<(string, string)> NotebooksOf(string commit, string folder)
     {

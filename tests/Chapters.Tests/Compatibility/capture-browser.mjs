@@ -1,7 +1,8 @@
 // Usage: node capture-browser.mjs COMMIT BOOK_URL
 // Uses a release's book as a reader would, and writes what it stored and shared next to this script:
-// COMMIT.storage.json, COMMIT.export.json and COMMIT.links.json. Serve the release first, and build Chapters.Tests,
-// which brings Playwright. Set CHROMIUM if the browser isn't /usr/bin/chromium.
+// COMMIT.storage.json, COMMIT.export.json, COMMIT.links.json and COMMIT.review.json. Serve the release first, and build
+// Chapters.Tests, which brings Playwright. Set CHROMIUM if the browser isn't /usr/bin/chromium.
+// The cells and buttons named here are those of the newest release.
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { chromium } from "../../../artifacts/bin/Chapters.Tests/.playwright/package/index.mjs";
@@ -19,14 +20,19 @@ const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
   args: ["--disable-background-networking"],
 });
-// With reduced motion, the playground moves only when it is told to.
-const page = await browser.newPage({ reducedMotion: "reduce" });
-page.setDefaultTimeout(600_000);
+let page = await newVisitor();
 
 const button = (name) => page.getByRole("button", { name, exact: true });
 const cell = (key) => page.locator(`.cell[data-key="${key}"]`);
 const pathOf = (name) => fileURLToPath(new URL(`${commit}.${name}.json`, import.meta.url));
 const save = (name, value) => writeFileSync(pathOf(name), `${JSON.stringify(value, null, 1)}\n`);
+
+async function newVisitor() {
+  // With reduced motion, the playground moves only when it is told to.
+  const visitor = await browser.newPage({ reducedMotion: "reduce" });
+  visitor.setDefaultTimeout(600_000);
+  return visitor;
+}
 
 async function open(address) {
   await page.goto("about:blank");
@@ -54,15 +60,14 @@ async function solveStage() {
 
 async function guess() {
   await cell("first-failure").locator(".picks").getByText("2 books").click();
-  await cell("heal").locator(".guess input").fill("Still <b>one</b> book, “I think”");
-  await cell("heal").locator(".guess input").press("Enter");
+  await cell("heal").locator(".picks").getByText("1 book").click();
   await cell("race").locator(".guess .show").click();
   await cell("again-seen").locator(".picks").getByText("1 or 2 books, alternating").click();
 }
 
 /** The shared answer needs an added cell, so the link holds both kinds of cell. */
 async function shareAnswer() {
-  await cell("trace").locator(".add-cell").click();
+  await cell("healthy").locator(".add-cell").click();
   await page.locator(".added .cm-content:focus").fill(HELPER);
   await edit("ex1-stub", answerWith("IsDrop"));
   await cell("ex1-stub").locator(".share").click();
@@ -77,11 +82,43 @@ async function keepBothAnswers(link) {
   await button("Keep a copy").click();
 }
 
+/** Picks the right option or a wrong one, and returns the question's key. */
+async function pick(question, isRight) {
+  const { key, right } = JSON.parse(await question.getAttribute("data-question"));
+  await question.locator("button.option").nth(isRight ? right : (right + 1) % 3).click();
+  return key;
+}
+
+/** Leaves one question wrong, corrects another, and gets the rest right. That adds the chapter to the review. */
+async function answerQuestions() {
+  const [missed, corrected, ...others] = await page.locator(".question[data-question]").all();
+  for (const question of [missed, corrected]) await pick(question, false);
+  for (const question of [corrected, ...others]) await pick(question, true);
+}
+
+/** Takes the review two days later with one miss, and records when the book says that each question comes back. */
+async function review() {
+  const noon = `${new Date(Date.now() + 2 * 86_400_000).toISOString().slice(0, 10)}T12:00`;
+  await page.clock.setFixedTime(new Date(noon));
+  await open("review.html");
+  const panel = page.locator(".review-panel");
+  const comesBack = {};
+  for (let index = 0; await panel.locator(".question").count() > 0; index++) {
+    const key = await pick(panel.locator(".question"), index !== 1);
+    comesBack[key] = (await panel.locator(".outcome").textContent()).match(/comes back (.*?)\./)[1];
+    await panel.locator(".outcome .primary").click();
+  }
+  const paused = page.locator(".review-chapters").getByLabel(/^04 /);
+  await paused.check();
+  await paused.uncheck();
+  return { noon, comesBack };
+}
+
 async function changeSettingsAndExport() {
-  await page.locator("#summary").evaluate((heading) => heading.scrollIntoView({ behavior: "instant" }));
-  await page.evaluate(async () => {
-    while (window.book.work.store.bookmark.anchor !== "summary") await new Promise(requestAnimationFrame);
-  });
+  const anchor = "three-things-to-remember";
+  await open("00-start-here.html");
+  await page.locator(`#${anchor}`).evaluate((heading) => heading.scrollIntoView({ behavior: "instant" }));
+  await page.waitForFunction((id) => window.book.work.store.bookmark.anchor === id, anchor);
   await open("index.html");
   await page.locator("button.theme").click();
   await page.evaluate(() => window.book.setAsking(false));
@@ -93,6 +130,14 @@ async function changeSettingsAndExport() {
 async function openPlayground(fragment) {
   await open(`playground.html#${fragment}`);
   await page.locator("[data-state=ready]:not(.opening)").waitFor();
+}
+
+async function solveMission(id) {
+  await openPlayground(`mission=${id}`);
+  await page.getByLabel("Speed").selectOption("4");
+  if (await page.locator(".pg-steps button:visible").count() === 0) await page.getByText("Walk me through it").click();
+  await page.locator(".pg-steps button").last().click();
+  await page.locator(".pg-lesson").waitFor();
 }
 
 /** Takes an action from the first menu that offers it, trying the nodes and keys in turn from an index. */
@@ -133,10 +178,19 @@ await guess();
 const shared = await shareAnswer();
 await keepBothAnswers(shared.link);
 await solve("ex1-stub");
+await page.locator("details:has(.cell[data-key=task-1-make])").evaluateAll((folds) => {
+  for (const fold of folds) fold.open = true;
+});
 await edit("task-1-make", "var built = \"by me\";");
+await answerQuestions();
+for (const id of ["stale-read", "two-leaders"]) await solveMission(id);
+save("review", await review());
 await changeSettingsAndExport();
 save("storage", await page.evaluate(() => Object.fromEntries(Object.entries(localStorage).sort())));
 
+// The review has stopped the first visitor's clock.
+await page.close();
+page = await newVisitor();
 await openPlayground("");
 const menu = await page.locator(".pg-toolbar option").evaluateAll((options) => options.map(({ value }) => value));
 const playground = {};

@@ -3,7 +3,7 @@
 # Writes COMMIT.zip next to this script: that release's notebooks (without images) and reference assemblies, and for a
 # release with `init` also its help texts, a learner's workspace and the front page of its book.
 # If COMMIT.moves exists, the types in the assemblies are moved to the namespaces that it lists.
-# CHECKOUT is a checkout of COMMIT to build in, which is quicker than building from scratch.
+# CHECKOUT is a checkout of COMMIT in which `dotnet build -c Release` has run. Without it, the script builds its own.
 # The snapshot is committed so that the tests also work in shallow clones and source archives. Needs jq and zip.
 set -euo pipefail
 commit=${1:?Usage: snapshot.sh COMMIT [CHECKOUT]}
@@ -13,10 +13,13 @@ trap 'rm -rf "$work"' EXIT
 mkdir -p "$work/release" "$work/snapshot/api"
 git -C "$here/../../.." archive "$commit" | tar -x -C "$work/release"
 checkout=$(cd "${2:-$work/release}" && pwd)
-[ $# -eq 1 ] || git -C "$checkout" diff --stat --exit-code "$commit" -- . ':!tests'
+if [ $# -eq 1 ]; then
+    dotnet build "$checkout" -c Release
+else
+    git -C "$checkout" diff --stat --exit-code "$commit" -- . ':!tests'
+fi
 cd "$work/snapshot"
 
-build() { dotnet build "$checkout/src/$1" -c Release -p:RunAnalyzers=false -p:BuildRoot="$checkout/artifacts/"; }
 cli() { dotnet "$checkout/artifacts/bin/Fundamentals.Cli/Fundamentals.Cli.dll" "$@"; }
 
 # Puts a solution's code into a cell of the workspace, and runs that notebook in place, which also saves the progress.
@@ -31,6 +34,13 @@ solve() {
         cli execute | grep -x 'ended: null'
 }
 
+# Fixes tickets 1 and 2, with one edited file and one new file, and checks the fixes with the release's own tests.
+repair_shop() (
+    cd "$work/workspace/shop"
+    git apply "$here/shop-repairs.patch"
+    dotnet test --filter-class '*HappyPath' '*Ticket01' '*Ticket02'
+)
+
 capture_workspace() {
     cli init "$work/workspace"
     solve 00-start-here.ipynb ex1-stub ex1-solution
@@ -40,6 +50,9 @@ capture_workspace() {
     mkdir workspace
     tar -c -C "$work/workspace" .fundamentals/workspace.json {.,challenges}/.progress.json README.md setup.csx \
         00-start-here.ipynb 07-consensus.ipynb challenges/1-unique-ids.ipynb docs/glossary.md | tar -x -C workspace
+    [ -d "$work/workspace/shop" ] || return 0
+    repair_shop
+    tar -c -C "$work/workspace" --exclude={bin,obj,TestResults,tickets,Repaired} shop | tar -x -C workspace
 }
 
 capture_help() {
@@ -57,7 +70,6 @@ capture_front_page() {
 
 for library in Fundamentals Fundamentals.{Core,Checkers,Protocols,Charts,Integrations,Exercises,Labs,Notebooks}; do
     [ -d "$checkout/src/$library" ] || continue # Older releases have fewer libraries.
-    build "$library"
     cp "$checkout/artifacts/obj/$library/Release/ref/$library.dll" api/
 done
 if [ -f "$here/$commit.moves" ]; then
@@ -66,10 +78,9 @@ if [ -f "$here/$commit.moves" ]; then
 fi
 cp -r "$work/release/notebooks" .
 find notebooks -name '*.ipynb' | while read -r notebook; do
-    jq -c 'del(.cells[].outputs[]?.data["image/png", "text/html"]?)' "$work/release/$notebook" >"$notebook"
+    jq -c 'del(.cells[].outputs[]?.data["image/png", "image/svg+xml", "text/html"]?)' "$work/release/$notebook" >"$notebook"
 done
 if [ -f "$checkout/src/Fundamentals.Cli/Commands/InitCommand.cs" ]; then
-    build Fundamentals.Cli
     capture_help
     capture_workspace
     capture_front_page

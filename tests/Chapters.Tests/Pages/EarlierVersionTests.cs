@@ -72,7 +72,7 @@ public sealed class EarlierVersionTests(SmallBook book)
         await open.Cell("store-run").Locator(".run").ClickAsync();
         await open.Cell(Exercise).Locator(".run").ClickAsync();
 
-        await Expect(open.Cell(Exercise).Locator(".way-out")).ToContainTextAsync("26 December 2026");
+        await Expect(open.Cell(Exercise).Locator(".way-out")).ToContainTextAsync(Releases.DateOf(Releases.Newest));
         Assert.Equal(1, await open.CountAsync(".way-out, .release:not([hidden])"));
         await FollowAsync(open, ".way-out a");
         await Expect(open.Code(Exercise)).ToHaveTextAsync("use(Done)");

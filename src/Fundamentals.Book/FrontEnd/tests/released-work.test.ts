@@ -1,20 +1,40 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { reviewItems, whenNext } from "../review/chapters";
+import { dayOf } from "../review/schedule";
 import { importWork } from "../saved-work/data/backup";
 import { decodeLink } from "../saved-work/data/link";
 import { migrateBook } from "../saved-work/data/migration";
+import type { CellWork } from "../saved-work/data/model";
 import { Store } from "../saved-work/data/store";
-import { FakeStorage, readSample, storageOf } from "./work-storage";
+import { FakeStorage, readSample, releasesWith, storageOf } from "./work-storage";
 
-function contentOf(store: Store): unknown {
-  const cells = store.pages.flatMap((page) => [...store.cells(page)].map(([cell, work]) => ({ page, cell, work })));
-  return { solved: store.solved, cells, bookmark: store.bookmark };
+interface Export {
+  solved: string[];
+  cells: { page: string; cell: string; work: CellWork }[];
+  bookmark: unknown;
+  answers?: unknown[];
+  missions?: string[];
+  reviews?: unknown[];
 }
 
-for (const commit of ["a566b0b"]) {
+// The sets ignore the order of a browser's local storage, which is arbitrary.
+function contentOf(store: Store): unknown {
+  const { pages, solved, bookmark } = store;
+  const cells = pages.flatMap((page) => [...store.cells(page)].map(([cell, work]) => ({ page, cell, work })));
+  const answers = pages.flatMap((page) => store.answers(page).map((answer) => ({ page, ...answer })));
+  const reviews = pages.map((page) => ({ page, schedule: store.schedule(page) })).filter(({ schedule }) => schedule);
+  return expectedFrom({ solved, cells, bookmark, answers, missions: store.missions.solved, reviews });
+}
+
+function expectedFrom({ solved, cells, bookmark, answers, missions = [], reviews }: Export): unknown {
+  return { solved, cells: new Set(cells), bookmark, answers: new Set(answers), missions, reviews: new Set(reviews) };
+}
+
+for (const commit of releasesWith("export")) {
   // The release exported this file from the same storage, so it says what a store has to contain.
   const file = readSample(`${commit}.export`);
-  const { solved, cells, bookmark } = JSON.parse(file) as Record<string, unknown>;
+  const exported = JSON.parse(file) as Export;
 
   test(`the storage of release ${commit} opens whole`, () => {
     const store = new Store(new FakeStorage(storageOf(commit)), "/");
@@ -22,7 +42,7 @@ for (const commit of ["a566b0b"]) {
     store.migrateProgress();
     migrateBook(store);
 
-    assert.deepEqual(contentOf(store), { solved, cells, bookmark });
+    assert.deepEqual(contentOf(store), expectedFrom(exported));
     const results = Object.entries(storageOf(commit)).filter(([key]) => key.startsWith("result "));
     assert.ok(results.length > 0);
     for (const [key, json] of results) {
@@ -36,7 +56,7 @@ for (const commit of ["a566b0b"]) {
 
     await importWork(store, new Blob([file]));
 
-    assert.deepEqual(contentOf(store), { solved, cells, bookmark });
+    assert.deepEqual(contentOf(store), expectedFrom(exported));
   });
 
   test(`a cell link from release ${commit} has all of its code`, async () => {
@@ -46,6 +66,20 @@ for (const commit of ["a566b0b"]) {
     const shared = await decodeLink(link.slice(link.indexOf("#")));
 
     assert.deepEqual(shared.map((cell) => cell.code), code);
-    assert.deepEqual(shared.map((cell) => cell.position?.after ?? cell.key), ["trace", "ex1-stub"]);
+    const added = exported.cells.find(({ work }) => work.edit?.code === code[0])!;
+    assert.deepEqual(shared.map((cell) => cell.position?.after ?? cell.key), [added.work.position!.after, "ex1-stub"]);
+  });
+}
+
+for (const commit of releasesWith("review")) {
+  test(`questions reviewed in release ${commit} come back when it said that they would`, () => {
+    const said = JSON.parse(readSample(`${commit}.review`)) as { noon: string; comesBack: Record<string, string> };
+    const store = new Store(new FakeStorage(storageOf(commit)), "/");
+    const day = dayOf(new Date(said.noon));
+
+    const items = reviewItems(store, [{ page: "00-start-here.html", questions: Object.keys(said.comesBack) }], day);
+
+    assert.deepEqual(Object.fromEntries(items.map((item) => [item.key, whenNext([item], day)])), said.comesBack);
+    assert.deepEqual(new Set(Object.values(said.comesBack)), new Set(["tomorrow", "in 7 days"]));
   });
 }

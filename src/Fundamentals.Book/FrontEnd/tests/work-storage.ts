@@ -1,9 +1,18 @@
-import { readFileSync } from "node:fs";
+import { readdirSync, readFileSync } from "node:fs";
 import type { Backend } from "../saved-work/data/records";
+
+const SAMPLES = new URL("../../../../tests/Chapters.Tests/Compatibility/", import.meta.url);
+
+/** The commits of the releases that have one kind of sample, such as "export". */
+export function releasesWith(kind: string): string[] {
+  const commits = readdirSync(SAMPLES).filter((name) => name.endsWith(`.${kind}.json`)).map((name) => name.split(".")[0]!);
+  if (commits.length === 0) throw new Error(`No release has a file COMMIT.${kind}.json in ${SAMPLES.pathname}.`);
+  return commits;
+}
 
 /** The text of a sample that was captured from a release in Chromium, such as "a566b0b.storage". */
 export function readSample(name: string): string {
-  return readFileSync(new URL(`../../../../tests/Chapters.Tests/Compatibility/${name}.json`, import.meta.url), "utf8");
+  return readFileSync(new URL(`${name}.json`, SAMPLES), "utf8");
 }
 
 export function storageOf(commit: string): Record<string, string> {
