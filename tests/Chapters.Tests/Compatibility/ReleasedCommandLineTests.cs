@@ -85,6 +85,7 @@ public sealed partial class ReleasedCommandLineTests
         "MEANING" => ["not-done", "mismatch"],
         "SECONDS" or "MB" => ["1.5"],
         "PORT" => ["8080"],
+        "URL" => ["https://example.com/book/"],
         _ => ["text"],
     };
 

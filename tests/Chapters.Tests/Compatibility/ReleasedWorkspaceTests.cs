@@ -6,6 +6,7 @@ using Fundamentals.Exercises;
 namespace Chapters.Tests.Compatibility;
 
 /// <summary>What <c>init</c> does with a workspace that a release wrote and a learner worked in.</summary>
+[Trait("Runs", "InCi")]
 public sealed partial class ReleasedWorkspaceTests
 {
     // See capture_workspace in snapshot.sh.
@@ -81,6 +82,7 @@ public sealed partial class ReleasedWorkspaceTests
 
         var links = Directory.GetFiles(snapshot["notebooks"], "*.ipynb")
             .SelectMany(chapter => SourceLink().Matches(File.ReadAllText(chapter)).Select(link => link.Value))
+            .Select(link => OnlyInAClone().Replace(link, ""))
             .Where(link => files.Exists(file => Path.GetFileName(file) == Path.GetFileName(link)))
             .ToList();
 
@@ -90,6 +92,10 @@ public sealed partial class ReleasedWorkspaceTests
 
     [GeneratedRegex(@"src/[\w./]+\.cs\b", RegexOptions.None, 1000)]
     private static partial Regex SourceLink();
+
+    // Since edb48dde, init leaves these parts out of a source file's path, and out of the chapters' links to it.
+    [GeneratedRegex(@"\.(Core|Checkers|Protocols)(?=/)|/Scenarios(?=/)", RegexOptions.ExplicitCapture, 1000)]
+    private static partial Regex OnlyInAClone();
 
     private static string[] EditedIn(string commit) =>
         Releases.WithReviewAndShop.Any(row => row.Data == commit) ? [.. Edited, .. ShopRepairs] : Edited;
