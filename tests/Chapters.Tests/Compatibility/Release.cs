@@ -32,6 +32,14 @@ public sealed class Release : IAsyncDisposable
     public static JsonNode ReadSample(string commit, string name) =>
         JsonNode.Parse(File.ReadAllText(PathOf($"{commit}.{name}.json")))!;
 
+    /// <summary>Reads one file of a snapshot without unpacking the rest.</summary>
+    public static string ReadFile(string commit, string name)
+    {
+        using var snapshot = ZipFile.OpenRead(PathOf($"{commit}.zip"));
+        using var reader = new StreamReader(snapshot.GetEntry(name)!.Open());
+        return reader.ReadToEnd();
+    }
+
     /// <summary>Unpacks a snapshot into a folder that the caller may change, and must dispose.</summary>
     internal static TemporaryFolder Unpack(string commit)
     {

@@ -1,4 +1,3 @@
-using System.IO.Compression;
 using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests.Compatibility;
@@ -66,12 +65,7 @@ public sealed class ReleasedSetupTests(Releases releases)
         Assert.Equal("5", CellResults.Of(executed.Cells[0]));
     }
 
-    private static string SetupOf(string commit)
-    {
-        using var snapshot = ZipFile.OpenRead(Release.PathOf($"{commit}.zip"));
-        using var reader = new StreamReader(snapshot.GetEntry("notebooks/setup.csx")!.Open());
-        return WithoutComments(reader.ReadToEnd());
-    }
+    private static string SetupOf(string commit) => WithoutComments(Release.ReadFile(commit, "notebooks/setup.csx"));
 
     private static string WithoutComments(string script) =>
         string.Join('\n', script.Split('\n').Where(line => !line.StartsWith("//", StringComparison.Ordinal)));

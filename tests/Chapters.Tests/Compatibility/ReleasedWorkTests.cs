@@ -20,9 +20,10 @@ public sealed class ReleasedWorkTests(LiveBook book, FrozenLiveBook frozen)
 
         await Expect(open.Page.Locator("html[data-theme=dark][data-predict=off]")).ToBeAttachedAsync();
         var anchor = Release.ReadSample(commit, "export")["bookmark"]!["anchor"];
-        await Expect(open.Page.Locator(".continue")).ToHaveJSPropertyAsync("hash", $"#{anchor}");
+        var resume = open.Page.Locator(".continue:not(.review-due)");
+        await Expect(resume).ToHaveJSPropertyAsync("hash", $"#{anchor}");
         await open.Page.EvaluateAsync("book.setAsking(true)");
-        await open.GoAsync(await open.Page.Locator(".continue").EvaluateAsync<string>("link => link.href"));
+        await open.GoAsync(await resume.EvaluateAsync<string>("link => link.href"));
         await ExpectWorkAsync(open, commit);
     }
 

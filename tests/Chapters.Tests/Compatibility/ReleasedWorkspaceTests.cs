@@ -82,7 +82,7 @@ public sealed partial class ReleasedWorkspaceTests
 
         var links = Directory.GetFiles(snapshot["notebooks"], "*.ipynb")
             .SelectMany(chapter => SourceLink().Matches(File.ReadAllText(chapter)).Select(link => link.Value))
-            .Select(link => OnlyInAClone().Replace(link, ""))
+            .Select(link => OnlyInAClone().Replace(link, "").Replace("src/Shop/", "shop/"))
             .Where(link => files.Exists(file => Path.GetFileName(file) == Path.GetFileName(link)))
             .ToList();
 

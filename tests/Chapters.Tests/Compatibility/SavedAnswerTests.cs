@@ -10,8 +10,9 @@ namespace Chapters.Tests.Compatibility;
 [Collection(Releases.Collection)]
 public sealed partial class SavedAnswerTests(Releases releases)
 {
+    /// <summary>Gets the released chapters whose code has changed since.</summary>
     public static TheoryData<string, string> Chapters =>
-        Releases.NotebooksIn(Releases.WithBook, "", ("a566b0b", "00-start-here"));
+        [.. Releases.NotebooksIn(Releases.WithBook, "", ("a566b0b", "00-start-here")).Where(row => HasChanged(row.Data))];
 
     // Compiling is enough, because ReleasedNotebookTests runs the same answers and compares their verdicts.
     [Theory]
@@ -71,6 +72,14 @@ public sealed partial class SavedAnswerTests(Releases releases)
 
         static IEnumerable<string?> AnswerCellsOf(IEnumerable<Cell> cells) =>
             cells.Where(cell => cell.HasTag("exercise") || cell.HasTag(WorkData.NodeTag)).Select(cell => cell.Id);
+    }
+
+    private static bool HasChanged((string Commit, string Name) chapter)
+    {
+        var file = $"{chapter.Name}.ipynb";
+        var released = NotebookDocument.Parse(Release.ReadFile(chapter.Commit, $"notebooks/{file}"), file);
+        var current = NotebookDocument.Load(Book.PathOf(file));
+        return !CurrentOutputs.CodeOf(released).SequenceEqual(CurrentOutputs.CodeOf(current));
     }
 
     private static List<string> ErrorsIn(Cell[] cells, int start)
