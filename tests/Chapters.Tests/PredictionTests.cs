@@ -53,7 +53,7 @@ public sealed partial class PredictionTests
         foreach (var chapter in Book.Notebooks.Select(row => row.Data).Where(name => !name.Contains('/')))
         {
             var isAsked = false;
-            foreach (var cell in NotebookDocument.Load(Book.PathOf(chapter)).Cells)
+            foreach (var cell in CommittedNotebook.Of(chapter).Cells)
             {
                 var isPredicted = isAsked && !cell.Outputs.IsEmpty;
                 yield return ($"{Path.GetFileNameWithoutExtension(chapter)} {cell.Id}", cell, isPredicted);

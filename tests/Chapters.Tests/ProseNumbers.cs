@@ -1,91 +1,95 @@
-using System.Globalization;
 using System.Text.RegularExpressions;
-using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests;
 
 /// <summary>
-/// The numbers that a chapter's prose states, and whether its cells bear them out: each must be in the code or in an output
-/// of the same section or of one before it, rounded as the prose rounds it.
+/// A coarse check for numbers that come from nowhere: each number in the prose must be a rounding of one that is
+/// <see cref="VisibleText">visible</see> in a cell of its section or an earlier one.
 /// </summary>
+/// <remarks>
+/// The check doesn't know what a number means, so it accepts a wrong one that happens to appear elsewhere, and it
+/// misses most wrong numbers (<see cref="ProseNumbersTests"/> measures how many). It skips numbers in words, inline
+/// code, links and headings, the opening story and the questions. <see cref="Experiment"/> is the exact check.
+/// </remarks>
 internal static partial class ProseNumbers
 {
-    /// <summary>Finds the numbers that nothing bears out, each with its cell.</summary>
-    public static IReadOnlyList<string> Unfounded(NotebookDocument executed)
+    private const int TimeoutMs = 10_000;
+
+    /// <summary>Describes each number that no cell shows.</summary>
+    public static IEnumerable<string> Unfounded(NotebookDocument notebook) =>
+        from stated in Stated(notebook)
+        where !stated.Shown.Any(stated.Number.Matches)
+        select $"{Path.GetFileName(notebook.Path)}, cell '{stated.Cell.Id}': no cell up to the end of this section "
+            + $"shows {stated.Number}. Correct the number. If it's a point on a chart, quote it in the evidence of "
+            + "that cell's key_result. If it's calculated or from another source, put it in backticks.";
+
+    /// <summary>Lists the numbers that are checked, each with the numbers that could support it.</summary>
+    public static IEnumerable<(Cell Cell, Quantity Number, IReadOnlyList<Quantity> Shown)> Stated(
+        NotebookDocument notebook)
     {
-        var unfounded = new List<string>();
-        var known = new List<double>();
-        foreach (var section in Sections(executed))
+        Quantity[] shown = [];
+        foreach (var section in Sections(notebook))
         {
-            known.AddRange(section.Where(cell => cell.Kind == CellKind.Code).SelectMany(Shown).SelectMany(NumbersIn).Select(number => number.Value));
-            foreach (var cell in section.Where(cell => cell.Kind == CellKind.Markdown && !IsHypothetical(cell)))
+            var added = section.SelectMany(part => EvidenceIn(part.Cell, part.Text)).SelectMany(Quantity.AllIn);
+            shown = [.. shown.Concat(added).DistinctBy(number => (number.Digits, number.Unit))];
+            foreach (var (cell, start, text) in section.Where(part => IsChecked(part.Cell)))
             {
-                unfounded.AddRange(NumbersIn(Prose(cell.Source))
-                    .Where(number => !known.Exists(other => Math.Abs(other - number.Value) <= number.Unit / 2 + 1e-9))
-                    .Select(number => $"{cell.Id}: {number.Text}"));
+                foreach (var number in In(text))
+                    yield return (cell, number with { Index = start + number.Index }, shown);
             }
         }
-
-        return unfounded;
     }
 
-    // The opening story and the questions describe situations of their own.
-    private static bool IsHypothetical(Cell cell) =>
-        cell.Id == "title" || cell.Source.StartsWith("**Question ", StringComparison.Ordinal);
+    /// <summary>Lists the numbers that some Markdown states, without those that only refer to something.</summary>
+    public static IEnumerable<Quantity> In(string markdown) =>
+        Quantity.AllIn(Reference().Replace(CodeOrLink().Replace(markdown, Blank), Blank));
 
-    private static List<List<Cell>> Sections(NotebookDocument document)
+    private static string Blank(Match match) => new(' ', match.Length);
+
+    // The opening story and the questions describe situations of their own.
+    private static bool IsChecked(Cell cell) => cell.Kind == CellKind.Markdown
+        && cell.Id != "title" && !cell.Source.StartsWith("**Question ", StringComparison.Ordinal);
+
+    // A chart's points have no labels, so they count only where the author has quoted them.
+    private static IEnumerable<string> EvidenceIn(Cell cell, string text) => cell.Kind == CellKind.Code
+        ? VisibleText.Of(cell).Concat(Experiment.EvidenceOf(cell))
+        : Calculation().Matches(text).Select(match => match.Groups["result"].Value);
+
+    // One Markdown cell often ends a section and starts the next, so cells are split at their headings.
+    private static List<List<(Cell Cell, int Start, string Text)>> Sections(NotebookDocument notebook)
     {
-        var sections = new List<List<Cell>> { new() };
-        foreach (var cell in document.Cells)
+        List<List<(Cell Cell, int Start, string Text)>> sections = [[]];
+        foreach (var cell in notebook.Cells)
         {
-            if (cell.Kind == CellKind.Markdown && SectionStart().IsMatch(cell.Source) && sections[^1].Exists(earlier => earlier.Kind == CellKind.Code))
-                sections.Add([]);
-            sections[^1].Add(cell);
+            var start = 0;
+            var parts = cell.Kind == CellKind.Markdown ? SectionStart().Split(cell.Source) : [cell.Source];
+            foreach (var (index, text) in parts.Index())
+            {
+                if (index > 0 && sections[^1].Exists(part => part.Cell.Kind == CellKind.Code))
+                    sections.Add([]);
+                sections[^1].Add((cell, start, text));
+                start += text.Length;
+            }
         }
 
         return sections;
     }
 
-    private static IEnumerable<string> Shown(Cell cell) => cell.Outputs.Select(output => output switch
-    {
-        ResultOutput result => Text(result.Data),
-        DisplayOutput display => Text(display.Data),
-        StreamOutput stream => stream.Text,
-        _ => string.Empty,
-    }).Prepend(cell.Source);
-
-    // A figure's text alternative is its plain text; its data are in the JSON alone.
-    private static string Text(MimeBundle bundle) => string.Join('\n', bundle.Data.Where(form => form.Key != MimeBundle.Html).Select(form => form.Value.ToString()));
-
-    private static string Prose(string markdown) => Reference().Replace(CodeOrLink().Replace(markdown, " "), " ");
-
-    private static IEnumerable<(string Text, double Value, double Unit)> NumbersIn(string text) => Number().Matches(text).Select(match =>
-    {
-        var plain = match.Value.Replace(",", string.Empty, StringComparison.Ordinal);
-        return (match.Value, double.Parse(plain, CultureInfo.InvariantCulture), UnitOf(plain));
-    });
-
-    /// <summary>Tells to what a number is rounded: 79.8 to tenths, 80 to ones, 8000 to thousands.</summary>
-    private static double UnitOf(string number)
-    {
-        const int thousand = 3;
-        if (number.IndexOf('.', StringComparison.Ordinal) is >= 0 and var point)
-            return Math.Pow(10, point + 1 - number.Length);
-        var zeros = number.Length - number.TrimEnd('0').Length;
-        return zeros >= thousand ? Math.Pow(10, zeros) : 1;
-    }
-
-    [GeneratedRegex(@"^##? ", RegexOptions.Multiline, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("^(?=#{1,3} )", RegexOptions.Multiline, TimeoutMs)]
     private static partial Regex SectionStart();
 
-    [GeneratedRegex(@"```.*?```|`[^`]*`|\]\([^)]*\)|<[^>]*>", RegexOptions.Singleline, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex("`[0-9][^`=]*= (?<result>[^`]*)`", RegexOptions.None, TimeoutMs)]
+    private static partial Regex Calculation();
+
+    [GeneratedRegex(@"```.*?```|`[^`]*`|\[[^\[\]]*\]\([^)]*\)|<[^<>\n]*>", RegexOptions.Singleline, TimeoutMs)]
     private static partial Regex CodeOrLink();
 
-    // What points at something, years, and the size of numbers are no results.
-    [GeneratedRegex(@"^#+ .*$|\b(chapters?|sections?|theorem|figure|table|exercise|story|stories|hint|pages?|RFC|seed) [0-9.]+(( to | and |, )[0-9.]+)*|\b(19|20)[0-9]{2}\b|\b[A-Z]+[0-9]+\b|\b[0-9]+(-bit|\sbits)", RegexOptions.Multiline | RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
+    // Headings, list markers, cross-references, years, names such as S3 and sizes in bits aren't results.
+    [GeneratedRegex(
+        @"^#+ .*$|^[0-9]+\. |\b(chapters?|sections?|labs?|theorem|figure|table|exercise|story|stories|hint|pages?|RFC"
+            + @"|Route|seed) [0-9.]+(( to | and |, )[0-9.]+)*|\b(19|20)[0-9]{2}\b|\b[A-Z]+[0-9]+\b"
+            + @"|\b[0-9]+(-bit|\sbits)",
+        RegexOptions.Multiline | RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, TimeoutMs)]
     private static partial Regex Reference();
-
-    [GeneratedRegex(@"(?<![\w.])[0-9]+(,[0-9]{3})*(\.[0-9]+)?", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 1000)]
-    private static partial Regex Number();
 }
