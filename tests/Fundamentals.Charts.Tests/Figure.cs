@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Fundamentals.Charts.Tests.Byzantine;
+using Fundamentals.Charts.Tests.Compatibility;
 using Fundamentals.Charts.Tests.Replication;
 using Fundamentals.Charts.Tests.Serving;
 using Fundamentals.Charts.Tests.Tracing;

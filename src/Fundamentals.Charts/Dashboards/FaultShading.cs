@@ -49,7 +49,7 @@ internal sealed class FaultShading
             ("yref", "paper"),
             ("y0", grid.Y(grid.BottomOf(panel))),
             ("y1", grid.Y(grid.TopOf(panel) - (panel == 0 ? HeightFrom(row.Index + 1) : 0))),
-            ("fillcolor", FaultBands.FillOf(FaultKind.Partition)),
+            ("fillcolor", FaultSpan.FillOf(FaultKind.Partition)),
 
             // The outline keeps a brief fault visible.
             ("line", Attributes.Of(("color", Palette.ColorOf(1)), ("width", 0.5))));

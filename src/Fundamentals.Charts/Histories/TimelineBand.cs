@@ -27,7 +27,7 @@ public sealed record TimelineBand(TimeSpan From, TimeSpan To, string Label)
         return
         [
             .. FaultSpan.Of(trace.Whole.Events, start, TimeSpan.MaxValue).Where(fault => fault.End is not { } end || end > start).Select(fault =>
-                new TimelineBand(fault.From - start, fault.End is { } end ? end - start : TimeSpan.MaxValue, fault.Fault.ToString()) { Fill = FaultBands.FillOf(fault.Fault.Kind) }),
+                new TimelineBand(fault.From - start, fault.End is { } end ? end - start : TimeSpan.MaxValue, fault.Fault.ToString()) { Fill = FaultSpan.FillOf(fault.Fault.Kind) }),
         ];
     }
 }

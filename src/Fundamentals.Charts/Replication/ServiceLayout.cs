@@ -54,7 +54,7 @@ internal static class ServiceLayout
         ("x1", clock.Of(span.To)),
         ("y0", 0),
         ("y1", 1),
-        ("fillcolor", FaultBands.FillOf(span.Fault.Kind)),
+        ("fillcolor", FaultSpan.FillOf(span.Fault.Kind)),
         ("line", Attributes.Of(("width", 0))));
 
     private static DynamicObj.DynamicObj Label((FaultSpan Span, double At, int Row) name, ChartClock clock, double y) => Attributes.Of(

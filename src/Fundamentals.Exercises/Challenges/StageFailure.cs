@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using Fundamentals.Charts;
 using Fundamentals.Exercises.Challenges;
 using Fundamentals.Faults;
@@ -16,6 +17,7 @@ public sealed record StageFailure(
     string Property, string Scenario, ulong Seed, FaultSchedule Schedule, Trace? Trace, Picture? Diagram)
 {
     /// <summary>Gets a chart of the messages before the violation, or null. The report doesn't include it.</summary>
+    [EditorBrowsable(EditorBrowsableState.Never)]
     public Picture? Diagram { get => field ?? LazyDiagram?.Value; init; } = Diagram;
 
     /// <summary>Gets the cluster at the events that led to the violation, or null if no state was recorded.</summary>

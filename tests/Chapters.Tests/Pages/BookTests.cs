@@ -46,7 +46,7 @@ public sealed partial class BookTests(WrittenBook book) : IDisposable
     [InlineData("Fundamentals.Simulator", "Durations.Seconds")]
     [InlineData("Fundamentals.Checkers", "ConsistencyModel")]
     [InlineData("Fundamentals.Consensus", "RaftNode")]
-    [InlineData("Fundamentals.Charts", "SpaceTimeChart")]
+    [InlineData("Fundamentals.Charts", "Lifelines")]
     [InlineData("Fundamentals.Integrations", "HttpCall.Method")]
     [InlineData("Fundamentals.Exercises", "Exercise-1.Check")]
     [InlineData("Fundamentals.Labs", "LabRecording.History")]

@@ -2,7 +2,7 @@ using Microsoft.Playwright;
 
 namespace Chapters.Tests.Pages;
 
-/// <summary>A space-time diagram that is told step by step.</summary>
+/// <summary>The stepper of the retired <c>SpaceTimeChart</c>, which readers still see in released chapters.</summary>
 [Collection(WrittenBook.Collection)]
 public sealed class StoryTests(FrozenBook book)
 {

@@ -1,5 +1,5 @@
 using System.Text.Json.Nodes;
-using Fundamentals.Charts.Tests.Tracing;
+using Fundamentals.Charts.Tests.Compatibility;
 
 namespace Fundamentals.Charts.Tests.Style;
 

@@ -4,7 +4,7 @@ using Fundamentals.Tracing;
 namespace Fundamentals.Exercises;
 
 /// <summary>The results of running every service of a shop design through every incident.</summary>
-public sealed class Scorecard
+public sealed partial class Scorecard
 {
     private static readonly ShopService[] Services = Enum.GetValues<ShopService>();
     private static readonly ShopIncident[] Incidents = Enum.GetValues<ShopIncident>();
@@ -93,9 +93,6 @@ public sealed class Scorecard
 
     /// <summary>Draws the most harmful violation or, if there is none, a request of the least available run.</summary>
     public Diagram DrawWorstMoment() => WorstRun.DrawWorstMoment();
-
-    /// <summary>Draws the same requests as <see cref="DrawWorstMoment"/>, but with messages instead of state.</summary>
-    public Picture WorstMoment() => WorstRun.WorstMoment();
 
     /// <summary>Formats the scorecard as a table with one row.</summary>
     public override string ToString() => Compare(this).ToString();

@@ -4,7 +4,7 @@ using Fundamentals.Tracing;
 namespace Fundamentals.Exercises;
 
 /// <summary>The results of running one service through one incident. The same arguments give the same run.</summary>
-public sealed class ServiceRun
+public sealed partial class ServiceRun
 {
     private readonly ulong _seed;
     private readonly List<CustomerRequest> _requests;
@@ -98,15 +98,6 @@ public sealed class ServiceRun
         var moment = FindWorstMoment();
         var replay = Deployment.Run(Service, Design, Incident, _seed, new MomentWatch(moment));
         return new MomentStory(replay, moment).Draw($"{Incident}: {moment.Description}");
-    }
-
-    /// <summary>Draws the same requests as <see cref="DrawWorstMoment"/>, but with messages instead of state.</summary>
-    public Picture WorstMoment()
-    {
-        var moment = FindWorstMoment();
-        var watch = new MomentWatch(moment);
-        var replay = Deployment.Run(Service, Design, Incident, _seed, watch);
-        return watch.Draw(replay.Simulation.Trace, $"{Incident}: {moment.Description}");
     }
 
     /// <summary>Summarizes the run in one line.</summary>

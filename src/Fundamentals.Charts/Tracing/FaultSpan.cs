@@ -1,0 +1,40 @@
+using Fundamentals.Faults;
+using Fundamentals.Simulator;
+
+namespace Fundamentals.Charts;
+
+/// <summary>A fault with its time, as far as it lies in the picture.</summary>
+internal sealed record FaultSpan(Fault Fault, TimeSpan From, TimeSpan To, TimeSpan Begin, TimeSpan? End)
+{
+    /// <summary>Finds the faults that last during some part of a span of time.</summary>
+    public static IReadOnlyList<FaultSpan> Of(IEnumerable<TraceEvent> events, TimeSpan from, TimeSpan to)
+    {
+        var changes = events.Where(happened => happened.Detail is FaultChange).Select(happened => (happened.At, Change: (FaultChange)happened.Detail!)).ToList();
+        var ends = changes.Where(change => !change.Change.Begins).ToDictionary(change => change.Change.Number, change => change.At);
+        return
+        [
+            .. changes
+                .Where(change => change.Change.Begins)
+                .Select(change => (change.Change.Fault, Begin: change.At, End: ends.TryGetValue(change.Change.Number, out var end) ? end : (TimeSpan?)null))
+                .Where(fault => fault.Begin <= to && (fault.End ?? to) >= from)
+                .Select(fault => new FaultSpan(fault.Fault, Max(fault.Begin, from), Min(fault.End ?? to, to), fault.Begin, fault.End)),
+        ];
+    }
+
+    /// <summary>Takes the faults of a schedule up to a moment.</summary>
+    public static IReadOnlyList<FaultSpan> Of(FaultSchedule schedule, TimeSpan to) =>
+        [.. schedule.Faults.Where(fault => fault.At <= to).Select(fault => new FaultSpan(fault.Fault, fault.At, Min(fault.At + fault.For ?? to, to), fault.At, fault.At + fault.For))];
+
+    /// <summary>Gets the color with which every chart shades a kind of fault.</summary>
+    public static string FillOf(FaultKind kind) => kind switch
+    {
+        FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Isolate => "rgba(213, 94, 0, 0.13)",
+        FaultKind.Crash => "rgba(31, 41, 51, 0.30)",
+        FaultKind.Hold or FaultKind.Pause => "rgba(0, 114, 178, 0.18)",
+        _ => "rgba(230, 159, 0, 0.25)",
+    };
+
+    private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;
+
+    private static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;
+}
