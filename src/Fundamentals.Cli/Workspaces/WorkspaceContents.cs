@@ -22,6 +22,7 @@ internal static class WorkspaceContents
         ("src/Fundamentals.Checkers", "src/Fundamentals", [".cs"]),
         ("src/Fundamentals.Protocols", "src/Fundamentals", [".cs"]),
         ("src/Fundamentals.Exercises/Scenarios", "src/Fundamentals.Exercises", [".cs"]),
+        ("src/Fundamentals.Exercises/Compatibility/Scenarios", "src/Fundamentals.Exercises", [".cs"]),
         ("src/Fundamentals.Charts", "src/Fundamentals.Charts", [".cs"]),
         ("src/Fundamentals.Integrations", "src/Fundamentals.Integrations", [".cs"]),
         ("src/Fundamentals.Labs", "src/Fundamentals.Labs", [".cs"]),
