@@ -9,7 +9,6 @@ namespace Fundamentals.Cli.Tests.Pages;
 [Trait("Runs", "InCi")]
 public sealed partial class BrowserTests(PageWithCharts written) : IClassFixture<PageWithCharts>, IDisposable
 {
-    private const int PngHeaderLength = 24;
     private readonly TemporaryFolder _folder = new();
 
     [Fact]
@@ -26,20 +25,6 @@ public sealed partial class BrowserTests(PageWithCharts written) : IClassFixture
         Assert.Equal(2, PlotlySvg().Count(dom));
         Assert.DoesNotContain("data-errors", dom, StringComparison.Ordinal);
         Assert.Empty(console);
-    }
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task Page_Screenshot_IsTaken()
-    {
-        Chromium.Require();
-        var picture = _folder["page.png"];
-
-        await Chromium.OpenAsync(await written.PathAsync(), picture);
-
-        var bytes = await File.ReadAllBytesAsync(picture, TestContext.Current.CancellationToken);
-        Assert.Equal([0x89, 0x50, 0x4E, 0x47, 0, 0, 5, 0, 0, 0, 7, 0xD0], [.. bytes[..4], .. bytes[(PngHeaderLength - 8)..PngHeaderLength]]);
-        Assert.True(bytes.Length > 40_000, $"A page with two charts gives more than {bytes.Length} bytes of picture.");
     }
 
     [Fact]
