@@ -31,6 +31,12 @@ public sealed class LiveEditorTests(LiveEngine engine)
         await Expect(page.Locator(Suggestion)).ToHaveTextAsync(["zebraAbove"]);
         await Expect(page.Locator(".cm-completionInfo")).ToHaveTextAsync("List<int> zebraAbove");
 
+        // Trimming must keep the attribute that hides a retired type.
+        await EditAsync(page, 3, "Ring");
+        await page.Keyboard.PressAsync("Control+Space");
+        await Expect(page.Locator(Suggestion, new() { HasText = "RingDiagram" })).ToHaveCountAsync(1);
+        await Expect(page.Locator(Suggestion, new() { HasText = "RingChart" })).ToHaveCountAsync(0);
+
         await EditAsync(page, 3, "zebraAbove.Insert");
         await page.Keyboard.TypeAsync("(0,");
         await Expect(page.Locator(".signature-help .signature strong")).ToHaveTextAsync("item");

@@ -1,3 +1,4 @@
+using Fundamentals.Charts.Tests.Tracing;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Charts.Tests.Compatibility;
