@@ -20,6 +20,7 @@ const bundles: Record<string, BuildOptions> = {
   "page/main": { outfile: `${assets}/page.js`, ...classicScript },
   "search/main": { outfile: `${assets}/search.js`, format: "iife" },
   "present/main": { outfile: `${assets}/present.js`, format: "iife" },
+  "draft/main": { outfile: `${assets}/draft.js`, format: "iife" },
   "live/main": { outfile: `${assets}/cells.js`, plugins: [lazyParts] },
   "editor/main": { outfile: `${assets}/editor.js` },
   "releases/main": { outfile: `${assets}/releases.js` },

@@ -9,6 +9,19 @@ export const scriptEdition = (): string | undefined => (globalThis as { bookEdit
 
 export const EDITION_MISMATCH = "The book has been updated since this page was opened. Reload the page to run cells.";
 
+// `serve` to a page that it sent while it was building the book
+
+/** The contents of /serve/status.json. The build is still running while `edition` and `error` are both null. */
+export interface BuildStatus {
+  version: 1;
+  /** Differs for every start of `serve`. */
+  build: string;
+  /** The ID of the finished book. */
+  edition: string | null;
+  /** Why the build failed, as plain text. */
+  error: string | null;
+}
+
 // The generator to the service worker
 
 /** The contents of assets/edition.json. */

@@ -16,6 +16,8 @@ interface HTMLElementEventMap {
 
 interface Window {
   book: Book;
+  /** Resolves to the edition's ID when `serve` has finished the book. Only pages sent before that have it. */
+  bookBuild?: Promise<string>;
   /** Applies a setting to the page, and saves it for this copy of the book. See Assets/settings.js. */
   changeSetting(name: "theme" | "predict", value: string): void;
   /** Draws the charts in an element that aren't folded or drawn yet. Only pages with charts have it. */

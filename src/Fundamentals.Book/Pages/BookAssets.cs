@@ -29,7 +29,8 @@ internal static class BookAssets
         ["cells.js", "editor.js", "releases.js", "playground.js", "playground.css"];
 
     /// <summary>Writes all but the engine, mostly to the book's folder <c>assets</c>.</summary>
-    public static void Write(BookPlan plan)
+    /// <returns>The stylesheets and scripts that pages load, as paths within the book.</returns>
+    public static IEnumerable<string> Write(BookPlan plan)
     {
         var engine = plan.Engine;
         var folder = Path.Combine(plan.OutputFolder, "assets");
@@ -47,6 +48,7 @@ internal static class BookAssets
             AtomicFile.Write(Path.Combine(folder, LinkPreview.Picture), Read(LinkPreview.Picture));
         if (engine is not null)
             AtomicFile.Write(Path.Combine(plan.OutputFolder, OfflineFile), Read(OfflineFile));
+        return scripts.Append(Stylesheet).Append(PlotlyFile).Select(file => $"assets/{file}");
     }
 
     /// <summary>Reads a text that stands inside pages.</summary>

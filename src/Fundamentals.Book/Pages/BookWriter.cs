@@ -15,12 +15,20 @@ internal sealed class BookWriter(BookPlan plan, RenderCache cache) : IDisposable
     private readonly CodeHighlighter _highlighter = new(cache);
     private readonly HashSet<string> _written = new(StringComparer.Ordinal);
     private readonly HashSet<string> _writtenSources = new(StringComparer.Ordinal);
+    private readonly List<KeyValuePair<string, string>> _postponedSources = [];
+
+    /// <summary>Gets what to call with each file's path within the book, as soon as a reader can load it.</summary>
+    public Action<string>? OnWritten { get; init; }
 
     /// <summary>Gets the pages written so far, as paths within the book.</summary>
     public IReadOnlySet<string> Written => _written;
 
     /// <summary>Writes what all pages share.</summary>
-    public void WriteAssets() => BookAssets.Write(plan);
+    public void WriteAssets()
+    {
+        foreach (var file in BookAssets.Write(plan))
+            OnWritten?.Invoke(file);
+    }
 
     /// <summary>Writes the glossary's definitions, which chapters show on hover and focus.</summary>
     public void WriteDefinitions()
@@ -39,14 +47,21 @@ internal sealed class BookWriter(BookPlan plan, RenderCache cache) : IDisposable
             ? new ChapterPage(plan with { Engine = null }, page, run with { Document = LabNote.AddTo(run.Document) })
             : new ChapterPage(plan, page, run);
         var rendered = await chapter.RenderAsync(_highlighter, cache);
-        await WriteSourcesAsync(rendered.Sources);
+        // Readers are waiting for the chapters, and source files are slow to highlight.
+        if (plan.IsEngineBuilding)
+            _postponedSources.AddRange(rendered.Sources);
+        else
+            await WriteSourcesAsync(rendered.Sources);
         Write(page.File, rendered.Html);
         return rendered.Problems;
     }
 
-    /// <summary>Writes the glossary and the shop's pages, which the header and the front page link to.</summary>
-    public Task WriteDocumentsAsync() =>
-        WriteSourcesAsync(new[] { plan.Glossary, plan.Shop }.OfType<(string, string)>().ToDictionary());
+    /// <summary>
+    /// Writes the glossary and the shop's pages, which the header and the front page link to, and then the source files
+    /// and documents that <see cref="WriteAsync"/> postponed while the engine was building.
+    /// </summary>
+    public Task WriteDocumentsAsync() => WriteSourcesAsync(
+        new[] { plan.Glossary, plan.Shop }.OfType<(string, string)>().ToDictionary().Concat(_postponedSources));
 
     /// <summary>Writes the API reference for the libraries in the repository.</summary>
     public void WriteApiReference()
@@ -94,7 +109,7 @@ internal sealed class BookWriter(BookPlan plan, RenderCache cache) : IDisposable
     public void Dispose() => _highlighter.Dispose();
 
     // Documents link to further files, and to each other.
-    private async Task WriteSourcesAsync(IReadOnlyDictionary<string, string> sources)
+    private async Task WriteSourcesAsync(IEnumerable<KeyValuePair<string, string>> sources)
     {
         var waiting = new Queue<KeyValuePair<string, string>>(sources);
         while (waiting.TryDequeue(out var next))
@@ -119,5 +134,6 @@ internal sealed class BookWriter(BookPlan plan, RenderCache cache) : IDisposable
     {
         OwnFile.Write("--output", plan.FullPath(file), html);
         _written.Add(file);
+        OnWritten?.Invoke(file);
     }
 }

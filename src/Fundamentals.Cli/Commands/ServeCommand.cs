@@ -32,15 +32,7 @@ internal static class ServeCommand
         command.SetAction(async (arguments, cancellationToken) =>
         {
             await using var server = await BookServer.ListenAsync(arguments.GetValue(port));
-            var book = readBook(arguments);
-            var exitCode = book.IsUpToDate() ? ExitCodes.Success : await BuildProcess.RunAsync(book, cancellationToken);
-            if (exitCode != ExitCodes.Success)
-                return exitCode;
-            var serving = server.ServeAsync(book.Folder, cancellationToken);
-            await Console.Out.WriteLineAsync($"Open: {server.Address}");
-            await Console.Out.WriteLineAsync("Press Ctrl-C to stop the server.");
-            await serving;
-            return ExitCodes.Success;
+            return await ServeAsync(server, readBook(arguments), cancellationToken);
         });
         return command;
     }
@@ -62,6 +54,36 @@ internal static class ServeCommand
         });
         return command;
     }
+
+    private static async Task<int> ServeAsync(BookServer server, ServedBook book, CancellationToken cancellationToken)
+    {
+        var draft = new Draft(book.Folder);
+        var building = book.IsUpToDate()
+            ? Task.FromResult(ExitCodes.Success)
+            : BuildProcess.RunAsync(book, draft, cancellationToken);
+        await Task.WhenAny(building, draft.FrontPage);
+        var isDraft = draft.FrontPage.IsCompleted;
+        if (!isDraft && await building != ExitCodes.Success)
+            return await building;
+
+        var serving = server.ServeAsync(book.Folder, cancellationToken, isDraft ? draft : null);
+        await Console.Out.WriteLineAsync($"Open: {server.Address}");
+        if (isDraft)
+            await Console.Out.WriteLineAsync("You can start reading now, while the rest is being built.");
+        await Console.Out.WriteLineAsync("Press Ctrl-C to stop the server.");
+        var exitCode = await building;
+        if (exitCode == ExitCodes.Stopped)
+            return exitCode;
+        if (isDraft)
+            await Console.Out.WriteLineAsync(Outcome(exitCode, server.Address));
+        await serving;
+        return exitCode;
+    }
+
+    private static string Outcome(int exitCode, string address) => exitCode == ExitCodes.Success
+        ? $"C# is ready, so you can run cells at {address}"
+        : $"The build failed, so cells can't run. You can keep reading at {address}{Environment.NewLine}"
+            + "To try again, fix the error above, press Ctrl-C and run 'serve' again.";
 
     private static Func<ParseResult, ServedBook> AddBookOptions(Command command)
     {

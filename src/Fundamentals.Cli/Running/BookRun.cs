@@ -31,6 +31,9 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
     /// <summary>Gets the build of <see cref="Engine"/> that runs while the pages are written, if any.</summary>
     public Task? EngineBuild { get; init; }
 
+    /// <summary>Gets what to call with each file's path within the book, as soon as a reader can load it.</summary>
+    public Action<string>? OnWritten { get; init; }
+
     /// <summary>Gets the results of an earlier run's slow steps. Default: none.</summary>
     public RenderCache Cache { get; init; } = new();
 
@@ -56,9 +59,13 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         foreach (var file in selection.Documents.Select(document => plan.PageOf(document.Path)!.File).Prepend(BookPlan.IndexFile))
             OwnFile.Require("--output", plan.FullPath(file));
         var failed = new HashSet<PlannedPage>();
-        using var writer = new BookWriter(plan, Cache);
+        using var writer = new BookWriter(plan, Cache) { OnWritten = OnWritten };
         writer.WriteAssets();
         writer.WriteDefinitions();
+        // The front page lets readers in, so it comes first unless it has to list the notebooks that fail.
+        var indexComesFirst = plan.IsEngineBuilding && !Executes;
+        if (indexComesFirst)
+            writer.WriteIndex(Summaries(plan, selection), failed);
         string[] names = [.. selection.Documents.Select(document => DisplayPath.Of(document.Path, folder))];
         await report.DuringAsync(names, async () =>
         {
@@ -76,7 +83,8 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         await writer.WriteReleasesAsync();
         writer.WritePlayground();
         writer.WriteReview();
-        writer.WriteIndex(Summaries(plan, selection), failed);
+        if (!indexComesFirst)
+            writer.WriteIndex(Summaries(plan, selection), failed);
         foreach (var page in EarlierPages.Except(writer.Written).Select(plan.FullPath).Where(OwnFile.IsOurs))
             File.Delete(page);
         writer.WriteSearchIndex();

@@ -70,10 +70,13 @@ internal sealed class BookServer : IAsyncDisposable
     /// <summary>Serves a folder until the token is canceled.</summary>
     /// <param name="folder">The book's folder, as a full path.</param>
     /// <param name="cancellationToken">Ends the returned task, without an exception.</param>
-    public async Task ServeAsync(string folder, CancellationToken cancellationToken)
+    /// <param name="draft">The build that is still writing to the folder, if any.</param>
+    public async Task ServeAsync(string folder, CancellationToken cancellationToken, Draft? draft = null)
     {
         using var files = new BookFiles(folder);
         var pipeline = ((IApplicationBuilder)_app).New();
+        if (draft is not null)
+            pipeline.Use(draft.HandleAsync);
         pipeline.UseDefaultFiles(
             new DefaultFilesOptions { FileProvider = files, DefaultFileNames = [BookPlan.IndexFile] });
         pipeline.UseStaticFiles(new StaticFileOptions

@@ -21,7 +21,7 @@ internal sealed class BuildProgress : IRunReport, IDisposable
     {
         output.WriteLine(engineBuild is null
             ? "Writing the book's pages."
-            : "Writing the book's pages and building the engine that runs their cells. This takes about a minute.");
+            : "Writing the book's pages and building the engine that runs their cells. This takes a minute or two.");
         var started = time.GetTimestamp();
         _timer = time.CreateTimer(_ => output.WriteLine(Describe()), state: null, Interval, Interval);
 

@@ -47,6 +47,9 @@ internal sealed class ServedBook(string currentFolder, string[] notebooks, strin
         IsPrebuilt || (OwnEngine?.IsUpToDate() != false && OpenCache()?.IsUpToDate() == true);
 
     /// <summary>Writes the pages, and builds the engine at the same time if its sources have changed.</summary>
+    /// <param name="log">Receives the progress and, if the engine is being built, each file that readers can load.</param>
+    /// <param name="error">Receives the warnings.</param>
+    /// <param name="cancellationToken">Stops the build.</param>
     /// <returns>The exit code.</returns>
     /// <exception cref="UserException">A notebook is broken, or the engine can't be built.</exception>
     public async Task<int> BuildAsync(TextWriter log, TextWriter error, CancellationToken cancellationToken)
@@ -62,6 +65,8 @@ internal sealed class ServedBook(string currentFolder, string[] notebooks, strin
             Course = _course,
             Engine = EngineFolder,
             EngineBuild = engineBuild,
+            // Any other build takes seconds, so readers wait for the finished book.
+            OnWritten = engineBuild is null ? null : file => log.WriteLine(BuildProcess.LineFor(file)),
             Cache = cache?.ReadRendered() ?? new(),
             EarlierPages = cache?.ReadPages() ?? [],
         };

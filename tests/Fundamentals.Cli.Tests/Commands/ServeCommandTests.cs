@@ -38,6 +38,25 @@ public sealed class ServeCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
+    public async Task Serve_WhenTheEngineFails_KeepsServingTheChaptersWithTheError()
+    {
+        WriteChapter("Apples");
+        _folder.Write("src/Fundamentals.Browser/Fundamentals.Browser.csproj", """
+            <Project>
+              <Target Name="Restore" />
+              <Target Name="Publish"><Error Text="Out of bananas" /></Target>
+            </Project>
+            """);
+        using var serve = StartServe();
+
+        await serve.SaysAsync("The build failed");
+
+        Assert.Contains("Apples", await GetAsync("/01-a.html"));
+        Assert.Contains("Out of bananas", await GetAsync(Draft.StatusPath));
+    }
+
+    [Fact]
     public async Task Build_WhenTheServerIsGone_Stops()
     {
         WriteChapter("Apples");
@@ -62,14 +81,24 @@ public sealed class ServeCommandTests : IDisposable
     private void WriteChapter(string text) =>
         _folder.Write("notebooks/01-a.ipynb", NotebookText.Of(NotebookText.Markdown($"# {text}")));
 
-    private async Task<string> ServeChapterAsync()
+    private ProgramRun StartServe()
     {
         var program = Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll");
-        using var serve = new ProgramRun("dotnet", [program, "serve", "--port", $"{_port}"], _folder.Path);
-        await serve.SaysAsync("Press Ctrl-C");
+        return new ProgramRun("dotnet", [program, "serve", "--port", $"{_port}"], _folder.Path);
+    }
+
+    private async Task<string> GetAsync(string path)
+    {
         using var client = new HttpClient(new SocketsHttpHandler { UseProxy = false });
-        var page = await client.GetStringAsync(
-            new Uri($"http://localhost:{_port}/01-a.html"), TestContext.Current.CancellationToken);
+        return await client.GetStringAsync(
+            new Uri($"http://localhost:{_port}{path}"), TestContext.Current.CancellationToken);
+    }
+
+    private async Task<string> ServeChapterAsync()
+    {
+        using var serve = StartServe();
+        await serve.SaysAsync("Press Ctrl-C");
+        var page = await GetAsync("/01-a.html");
         using var process = Process.GetProcessById(serve.Id);
         process.Kill();
         await serve.EndAsync();

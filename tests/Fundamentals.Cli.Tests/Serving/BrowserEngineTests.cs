@@ -45,6 +45,29 @@ public sealed class BrowserEngineTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
+    public async Task Build_WithTheEngine_AnnouncesTheFrontPageAndTheChaptersFirst_AndGivesTheSameBook()
+    {
+        _folder.Write("src/Fundamentals.Browser/worker.js", "// The engine");
+        Directory.CreateDirectory(_folder["artifacts/live/playground"]);
+        _folder.Write("docs/guide.md", "# Guide");
+        _folder.Write("notebooks/00-z.ipynb", NotebookText.Of(NotebookText.Markdown("# Z\n\n[guide](../docs/guide.md)")));
+        using var first = new StringWriter();
+        using var second = new StringWriter();
+
+        await Book.BuildAsync(TextWriter.Synchronized(first), TextWriter.Null, TestContext.Current.CancellationToken);
+        var manifest = _folder.Read("book/assets/edition.json");
+        Directory.Delete(_folder["book"], recursive: true);
+        await Book.BuildAsync(second, TextWriter.Null, TestContext.Current.CancellationToken);
+
+        string[] pages = ["index.html", "00-z.html", "01-a.html", "source/docs/guide.md.html", "playground.html"];
+        var lines = first.ToString().Split(Environment.NewLine);
+        Assert.Equal(pages.Select(BuildProcess.LineFor), lines.Where(line => line.EndsWith(".html", StringComparison.Ordinal)));
+        Assert.DoesNotContain(".html", second.ToString());
+        Assert.Equal(manifest, _folder.Read("book/assets/edition.json"));
+    }
+
+    [Fact]
     public async Task Build_WhenTheEngineFails_ShowsWhatTheSdkSaid()
     {
         var error = await Assert.ThrowsAsync<UserException>(

@@ -24,7 +24,7 @@ const engine = new Engine({
 });
 const notebook = new Notebook(readPageData(), engine);
 offline.saveAfterFirstResult(notebook);
-const runner = new Runner(notebook);
+const runner = new Runner(notebook, () => offline.isDraft);
 const editors = new Editors(notebook);
 
 addRunControls(notebook, runner);

@@ -9,13 +9,30 @@ const WORKER_TIMEOUT_MS = 20_000;
 
 export class Offline {
   readonly #data: PageData;
+  #isDraft = window.bookBuild !== undefined;
 
   constructor(data: PageData) {
     this.#data = data;
   }
 
+  /** Whether the page is waiting for `serve` to finish the book, and so has no edition and no engine yet. */
+  get isDraft(): boolean {
+    return this.#isDraft;
+  }
+
   /** Ties this tab to its edition, and watches for newer ones. Throws if the page has another edition's scripts. */
   start(): void {
+    if (!window.bookBuild) return this.#follow();
+    // This page and its scripts are the finished edition's, apart from the stamp.
+    window.bookBuild.then((edition) => {
+      this.#data.edition = edition;
+      Object.assign(globalThis, { bookEdition: edition });
+      this.#isDraft = false;
+      this.#follow();
+    }, () => {});
+  }
+
+  #follow(): void {
     navigator.serviceWorker?.addEventListener("message", ({ data, source }) => {
       // On a first visit, the worker of a book in a parent folder may still control this page.
       if ((source as ServiceWorker | null)?.scriptURL === WORKER_URL) this.#show(data as OfflineStatus);
@@ -36,6 +53,7 @@ export class Offline {
 
   /** Resolves once downloads go through the service worker, so that it caches the engine as it loads. */
   async pin(): Promise<void> {
+    await window.bookBuild;
     await this.#ask({ type: "pin", edition: this.#data.edition });
   }
 
@@ -73,6 +91,8 @@ export class Offline {
 }
 
 export async function askServiceWorker(request: OfflineRequest): Promise<OfflineStatus | null> {
+  // An unfinished book has nothing to cache.
+  await window.bookBuild;
   const worker = await activeWorker();
   const { port1, port2 } = new MessageChannel();
   worker.postMessage(request, [port2]);

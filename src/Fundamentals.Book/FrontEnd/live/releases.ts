@@ -10,11 +10,14 @@ export async function offerReleases(notebook: Notebook, session: Session): Promi
   const savedEarlier = withCode();
   let loading: Promise<void> | undefined;
   // The chapter works without the offer, so a failed download isn't an error.
-  const load = (): Promise<void> => loading ??= import("../releases/main")
+  const load = (): Promise<void> => loading ??= Promise.resolve(window.bookBuild).then(() => import("../releases/main"))
     .then(({ start }) => start(notebook, session, savedEarlier)).catch(console.warn);
 
   session.onRefresh(() => { if (!loading && withCode().length > 0) void load(); });
   const prefix = `releases/${page.replace(/\.html$/, "")}`;
   const hasCopy = session.saved.pages.some((other) => other.startsWith(prefix));
-  if (savedEarlier.length > 0 || hasCopy || page.startsWith("releases/")) await load();
+  if (savedEarlier.length === 0 && !hasCopy && !page.startsWith("releases/")) return;
+  // An unfinished book may have no releases yet, and the rest of the page mustn't wait for them.
+  if (window.bookBuild) void load();
+  else await load();
 }

@@ -14,7 +14,8 @@ export class Runner {
   #stack: StackEntry[] = [];
   #queue = Promise.resolve();
 
-  constructor(notebook: Notebook) {
+  /** @param isBuilding Whether the engine is still being built. */
+  constructor(notebook: Notebook, private readonly isBuilding: () => boolean) {
     this.#notebook = notebook;
     notebook.engine.onLoading = (loaded, total) => this.#showDownload(loaded, total);
     notebook.engine.onStop = () => { this.#stack = []; };
@@ -36,7 +37,8 @@ export class Runner {
   run(cell: LiveCell): void {
     if (cell.isQueued) return;
     cell.isQueued = true;
-    cell.showStatus(this.#stack.length > 0 ? "Waiting" : "Starting C#");
+    if (this.isBuilding()) cell.showStatus("This cell will run as soon as C# is built");
+    else cell.showStatus(this.#stack.length > 0 ? "Waiting" : "Starting C#");
     this.#enqueue(async () => {
       if (!cell.isQueued) return;
       await this.#runWithDependencies(cell);
