@@ -14,9 +14,9 @@ internal static class ExecutedNotebook
     private static readonly ConcurrentDictionary<string, Lazy<Task<Execution>>> Runs = new(StringComparer.Ordinal);
 
     // One process for all, because each needs several seconds to warm up its compiler.
-    private static NotebookWorker _worker = NewWorker();
+    private static NotebookWorker Worker = NewWorker();
 
-    static ExecutedNotebook() => AppDomain.CurrentDomain.ProcessExit += (_, _) => _worker.DisposeAsync().AsTask().Wait();
+    static ExecutedNotebook() => AppDomain.CurrentDomain.ProcessExit += (_, _) => Worker.DisposeAsync().AsTask().Wait();
 
     /// <summary>Gives the run, which in the full tier also records which cells mutate which.</summary>
     public static Task<Execution> RunAsync(string notebook) =>
@@ -39,13 +39,13 @@ internal static class ExecutedNotebook
         try
         {
             using var limit = new CancellationTokenSource(Patience.Limit * 3);
-            return await _worker.RunAsync(document, _ => { }, limit.Token);
+            return await Worker.RunAsync(document, _ => { }, limit.Token);
         }
-        catch (OperationCanceledException)
+        catch (OperationCanceledException stopped)
         {
-            await _worker.DisposeAsync();
-            _worker = NewWorker();
-            throw new TimeoutException($"{notebook} doesn't end.");
+            await Worker.DisposeAsync();
+            Worker = NewWorker();
+            throw new TimeoutException($"{notebook} doesn't end.", stopped);
         }
         finally
         {
