@@ -67,6 +67,7 @@ public sealed class ProseNumbersTests(ITestOutputHelper output)
 
     // The floor is below the figure in the docs, so that editing a chapter doesn't fail this test.
     [Fact]
+    [Trait("Runs", "InCi")]
     public void Checks_DoublingEachNumberInTheChapters_CatchAThirdAndEveryKeyResult()
     {
         var trials = CommittedNotebook.Chapters.SelectMany(DoubleEachNumber).ToList();

@@ -39,6 +39,7 @@ public sealed class ChartFormatterTests
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public void Register_ChartsOfPlotlyNet_YieldTheSameAsTheirPicture()
     {
         var one = Chart.Line<int, int, string>(x: new[] { 1, 2 }, y: new[] { 3, 4 });

@@ -38,7 +38,8 @@ public sealed partial class ArchitectureTests
     [InlineData("testing-your-service.md", "Fundamentals.Labs.Tests", "StockServiceTests.cs")]
     public void Examples_AreTheFilesThatAreTested(string document, string project, string file)
     {
-        var code = File.ReadAllText(Path.Combine(Book.Root, "tests", project, "Example", file)).Split("Tests.Example;\n\n")[1];
+        var code = File.ReadAllText(Path.Combine(Book.Root, "tests", project, "Example", file)).Split("Tests.Example;\n\n")[1]
+            .Replace("    [Trait(\"Runs\", \"InCi\")]\n", "");
 
         Assert.Contains($"```csharp\n{code}```", File.ReadAllText(Path.Combine(Book.Root, "docs", document)));
     }

@@ -7,6 +7,7 @@ namespace Fundamentals.Cli.Tests.Hostile;
 
 /// <summary>Whatever a file holds, the verbs that read it end with a verdict or a line, and leave it as it is.</summary>
 [Collection(CliInProcess.Collection)]
+[Trait("Runs", "InCi")]
 public sealed class MutatedFilesTests : IDisposable
 {
     private const string Kernelspec = """{"argv":["python","-m","other","-f","{connection_file}"],"display_name":"Other","language":"C#","metadata":{"product":"Other","debugger":true}}""";

@@ -3,6 +3,7 @@ using Fundamentals.Cli.Serving;
 
 namespace Fundamentals.Cli.Tests.Serving;
 
+[Trait("Runs", "InCi")]
 public sealed class ServedBookTests : IDisposable
 {
     private static readonly Dictionary<string, Action<TemporaryFolder>> Changes = new(StringComparer.Ordinal)

@@ -3,6 +3,7 @@ namespace Fundamentals.Exercises.Tests.Design;
 public sealed class ScorecardTests
 {
     [Fact]
+    [Trait("Runs", "InCi")]
     public void References_OnEverySeed_NoneWinsOnAllFourMeasures()
     {
         for (var seed = 1UL; seed <= (ulong)Sweep.Of(30); seed++)

@@ -68,6 +68,7 @@ public sealed class DisplayTests : IDisposable
     [InlineData("new[] { new { Inner = Enumerable.InfiniteSequence(0, 1) } }")]
     [InlineData("Enumerable.InfiniteSequence(0, 1)")]
     [InlineData("Enumerable.InfiniteSequence(0, 1).Select(n => new { n, Inner = new { A = n } })")]
+    [Trait("Runs", "InCi")]
     public async Task Value_WithoutEnd_IsBounded(string code)
     {
         var data = Assert.IsType<ResultOutput>(Assert.Single(await _session.RunAsync(code))).Data;

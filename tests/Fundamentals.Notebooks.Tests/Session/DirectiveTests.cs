@@ -133,6 +133,7 @@ public sealed class DirectiveTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public async Task Load_FunctionWithoutEnd_IsAnErrorThere()
     {
         _folder.Write("down.csx", "\nint Down(int n) => Down(n + 1) + 1;");

@@ -10,6 +10,7 @@ public sealed class SessionGuaranteesTests
 
     [Theory]
     [MemberData(nameof(Guarantees))]
+    [Trait("Runs", "InCi")]
     public void Check_LongerHistories_AgreesWithEveryDemandOneByOne(SessionGuarantee guarantee) =>
         LaggingReplicas.Any.Sample(
             history =>

@@ -9,6 +9,7 @@ public sealed class HappensBeforeTests(ITestOutputHelper output)
     private static readonly StampedWorld[] Worlds = [.. Enumerable.Range(1, 30).Select(seed => StampedWorld.Run((ulong)seed))];
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public void VectorClock_AnyTwoEvents_AgreesWithHappensBeforeBothWays()
     {
         var counts = new int[4];

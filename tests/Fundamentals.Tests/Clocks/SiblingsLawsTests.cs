@@ -60,6 +60,7 @@ public sealed class SiblingsLawsTests(ITestOutputHelper output)
         iter: Sweep.Of(20_000));
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public void Compare_AnyTwoVersions_AgreesWithTheirHistoriesAsSets()
     {
         var counts = new int[4];

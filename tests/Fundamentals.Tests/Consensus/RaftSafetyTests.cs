@@ -9,6 +9,7 @@ using Fundamentals.Tests.Replication;
 namespace Fundamentals.Tests.Consensus;
 
 /// <summary>Raft under random faults: with its rules it keeps all promises, and without any one of them it is found out.</summary>
+[Trait("Runs", "InCi")]
 public sealed class RaftSafetyTests
 {
     /// <summary>Within how many schedules a missing rule is found out.</summary>

@@ -3,6 +3,7 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Tests.Consensus;
 
+[Trait("Runs", "InCi")]
 public sealed class RaftSearchTests
 {
     [Theory]

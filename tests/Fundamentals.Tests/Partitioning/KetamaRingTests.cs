@@ -106,6 +106,7 @@ public sealed class KetamaRingTests
 
     /// <summary>The tests of the labs compare with the library itself.</summary>
     [Fact]
+    [Trait("Runs", "InFull")]
     public void Points_EqualWeights_AreFewerWhereLibmemcachedRoundsDown()
     {
         static IEnumerable<int> SizesWithFewer(KetamaClient client) =>

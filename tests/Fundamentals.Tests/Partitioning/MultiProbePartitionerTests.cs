@@ -58,6 +58,7 @@ public sealed class MultiProbePartitionerTests
     [InlineData(2)]
     [InlineData(5)]
     [InlineData(21)]
+    [Trait("Runs", "InFull")]
     public void Load_ManyNodes_PeaksAndDeviatesAsTheClosedFormsSay(int probes)
     {
         const int Nodes = 400;

@@ -51,6 +51,7 @@ public sealed class PartitionerKindTests
     [InlineData("ranges, 10 a node", 1_203)]
     [InlineData("bounded loads, 1.25", 2_029)]
     [InlineData("two choices", 2_029)]
+    [Trait("Runs", "InFull")]
     public void BytesOf_AThousandNodes_IsWhatWasMeasured(string name, double measured)
     {
         var made = PartitionerKind.All.Single(one => one.Name == name).Make(Keys.Numbered("node-", 1000));

@@ -26,6 +26,7 @@ public sealed class RingStandardErrorTests
     [InlineData(3, 1)]
     [InlineData(3, 100)]
     [InlineData(10, 20)]
+    [Trait("Runs", "InFull")]
     public void OwnedShare_FewNodes_DeviatesAsTheClosedFormSays(int nodes, int points)
     {
         var shares = Shares(nodes, points, rings: 3000);

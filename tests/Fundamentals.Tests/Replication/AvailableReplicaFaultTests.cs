@@ -9,6 +9,7 @@ using Gossip = Fundamentals.Replication.AvailableReplica.Gossip;
 namespace Fundamentals.Tests.Replication;
 
 /// <summary>Availability, convergence and causality under faults, and what becomes of them where a rule is left out.</summary>
+[Trait("Runs", "InCi")]
 public sealed class AvailableReplicaFaultTests
 {
     /// <summary>Within how many schedules a broken promise is found out.</summary>

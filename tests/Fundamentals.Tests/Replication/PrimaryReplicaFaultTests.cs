@@ -7,6 +7,7 @@ using Fundamentals.Tracing;
 namespace Fundamentals.Tests.Replication;
 
 /// <summary>What clients see under faults that stay at a replica, move with their position, or move without, and what becomes of it where a rule is left out.</summary>
+[Trait("Runs", "InCi")]
 public sealed class PrimaryReplicaFaultTests
 {
     /// <summary>Within how many schedules a broken promise is found out.</summary>

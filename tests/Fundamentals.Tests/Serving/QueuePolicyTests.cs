@@ -36,7 +36,7 @@ public sealed class QueuePolicyTests
     [InlineData(QueueOrder.Fifo, 10, false, false)]
     public void RetryStorm_EndsOnlyIfRequestsCanFinishInTime(QueueOrder order, int marginMs, bool sendDeadline, bool recovers)
     {
-        for (ulong seed = 1; seed <= 5; seed++)
+        for (ulong seed = 1; seed <= (ulong)Sweep.Of(5, sample: 1); seed++)
         {
             var simulation = new Simulation(seed, new SimulationOptions { Trace = false });
             var users = new Users("server", 280) { ShouldRetry = () => true, SendDeadline = sendDeadline };

@@ -8,6 +8,7 @@ namespace Fundamentals.Tests.Simulator;
 /// Who blocks a run, and what becomes of runs besides and afterwards. <see cref="BlockingCallTests"/> has the calls.
 /// </summary>
 [SuppressMessage("Usage", "xUnit1031:Do not use blocking task operations in test method", Justification = "To block is what is tested.")]
+[Trait("Runs", "InCi")]
 public sealed class BlockingTests
 {
     [Fact]

@@ -96,6 +96,7 @@ public sealed class IsolationCheckerTests
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public void Check_CycleThroughEveryTransaction_NeedsNoRecursionAndPrintsBriefly()
     {
         var report = IsolationChecker.Check(Write(writer => writer.Ring(30_000)), IsolationModel.SnapshotIsolation);

@@ -3,6 +3,7 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Tests.Challenges.Broadcast;
 
+[Trait("Runs", "InCi")]
 public sealed class Challenge2Tests : IDisposable
 {
     private static readonly Dictionary<string, Func<Peers, Protocol>> Designs = new()

@@ -2,6 +2,7 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Tests.Challenges.Counter;
 
+[Trait("Runs", "InCi")]
 public sealed class Challenge3Tests : IDisposable
 {
     private readonly Folder _folder = new();

@@ -58,6 +58,7 @@ public sealed class Challenge4Tests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public void Check_TunedRaft_PassesEveryStage()
     {
         Assert.All([1, 2, 3, 4], stage => Assert.Null(Check(stage, Designs.Create("tuned")).Got));

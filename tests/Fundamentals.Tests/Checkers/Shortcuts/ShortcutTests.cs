@@ -4,6 +4,7 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Tests.Checkers;
 
+[Trait("Runs", "InCi")]
 public sealed class ShortcutTests
 {
     private static readonly CheckLimits ShortcutsOnly = new() { ShortHistoryLength = 0 };

@@ -47,6 +47,7 @@ public sealed class PbsTable4Tests
     [Theory]
     [InlineData(0.25, 0.94, 1.0)]
     [InlineData(10, 0.41, 65.0)]
+    [Trait("Runs", "InFull")]
     public void Run_ExponentialLatencies_AreAsInThePaper(double write, double atOnce, double timeToConsistency)
     {
         var result = Pbs.Run(Exponential.Of(write, 1), Trials, seed: 1);

@@ -5,6 +5,7 @@ using Fundamentals.Simulator;
 namespace Fundamentals.Tests.Replication.Quorums;
 
 /// <summary>Once faults are over, replicas come to hold the same; by each of the three ways, and not without it.</summary>
+[Trait("Runs", "InCi")]
 public sealed class ConvergenceAfterFaultsTests
 {
     private static readonly string[] Five = ["a", "b", "c", "d", "e"];

@@ -6,6 +6,7 @@ using Fundamentals.Simulator;
 namespace Fundamentals.Tests.Replication.Quorums;
 
 /// <summary>Each promise of the quorum store, over a thousand fault schedules; and each without the rule that it rests on.</summary>
+[Trait("Runs", "InCi")]
 public sealed class QuorumPropertiesTests
 {
     private static readonly string[] Five = ["a", "b", "c", "d", "e"];

@@ -8,6 +8,7 @@ namespace Fundamentals.Tests.Replication.Quorums;
 /// written over it. And what was written over, for certain, is gone; where every node is an owner, for else a coordinator
 /// that had to ask a second owner for a version may have made two of one write.
 /// </summary>
+[Trait("Runs", "InCi")]
 public sealed class SiblingsPropertiesTests
 {
     private static readonly string[] Three = ["a", "b", "c"];
