@@ -94,7 +94,12 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           dotnet-version: 10.0.x
-      - run: dotnet restore -p:NuGetAudit=true
+      - run: |
+          status=0
+          for project in Fundamentals.sln src/Fundamentals.Browser src/Shop/Incidents; do
+            dotnet restore "$project" --force --no-http-cache -p:NuGetAudit=true || status=1
+          done
+          exit $status
 
   # Fails if the tests of Core, Checkers and Protocols cover less than 90% of their lines.
   coverage:

@@ -12,6 +12,8 @@ permissions:
 env:
   DOTNET_NOLOGO: "1"
   DOTNET_CLI_TELEMETRY_OPTOUT: "1"
+  # Warnings are errors.
+  FUNDAMENTALS_STRICT: "true"
 
 jobs:
   packages:
