@@ -1,5 +1,6 @@
 using Chapters.Tests;
 using Chapters.Tests.Live;
+using Chapters.Tests.Packaging;
 using Chapters.Tests.Pages;
 using Xunit.Sdk;
 using Xunit.v3;
@@ -8,7 +9,7 @@ using Xunit.v3;
 
 namespace Chapters.Tests;
 
-/// <summary>Starts the two longest collections first. Each is serial, so a late start would leave a core idle.</summary>
+/// <summary>Starts the longest collections first. Each is serial, so a late start would leave a core idle.</summary>
 public sealed class LongestFirst : ITestCollectionOrderer
 {
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(
@@ -18,5 +19,5 @@ public sealed class LongestFirst : ITestCollectionOrderer
 
     private static bool IsLong<T>(T collection)
         where T : ITestCollection =>
-        collection.TestCollectionDisplayName is LiveEngine.Collection or WrittenBook.Collection;
+        collection.TestCollectionDisplayName is LiveEngine.Collection or WrittenBook.Collection or InstalledTool.Collection;
 }
