@@ -67,6 +67,7 @@ public sealed class NewContainer : IDisposable
         ("JUPYTER_PATH", Sweep.IsWhole ? "" : _folder["jupyter"]),
         ("JUPYTER_DATA_DIR", ""),
         ("XDG_DATA_HOME", ""),
+        ("RunAnalyzersDuringBuild", "false"),
     ];
 
     private async Task CreateAsync()

@@ -42,6 +42,7 @@ public sealed class ArtistTests
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task DrawAsync_NoFigure_SaysThatItCannotBeDrawn()
     {
         Chromium.Require();

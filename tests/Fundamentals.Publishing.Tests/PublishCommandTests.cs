@@ -98,6 +98,7 @@ public sealed class PublishCommandTests : IDisposable
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Publish_StoppedWithCtrlCWhileTheBrowserRuns_ExitsWith130AndLeavesNothingBehind()
     {
         Chromium.Require();

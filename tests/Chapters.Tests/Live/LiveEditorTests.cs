@@ -51,6 +51,7 @@ public sealed class LiveEditorTests(LiveEngine engine)
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Editor_WallClockInSimulatedCode_IsUnderlinedAsAWarning()
     {
         var open = await engine.OpenFrozenAsync("00-start-here");

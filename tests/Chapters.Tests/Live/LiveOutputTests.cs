@@ -11,6 +11,7 @@ public sealed class LiveOutputTests(LiveEngine engine)
     private const string Key = "setup";
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Cell_ThatPrintsTooMuch_ShowsItsStartAndEndAndCanBeStopped()
     {
         var open = await engine.OpenBookAsync("00-start-here");

@@ -29,6 +29,8 @@ public sealed class InstalledTool : IDisposable
         ("JUPYTER_CONFIG_DIR", _folder["jupyter/config"]),
         ("JUPYTER_RUNTIME_DIR", _folder["jupyter/runtime"]),
         (ProgressFile.FolderVariable, ""),
+        // The CI scripts turn the analyzers on, but a user's build skips them.
+        ("RunAnalyzersDuringBuild", "false"),
     ];
 
     public Task ReadyAsync()

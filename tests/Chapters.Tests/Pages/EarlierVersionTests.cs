@@ -36,6 +36,7 @@ public sealed class EarlierVersionTests(SmallBook book)
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Changes_InTheEarlierVersion_AreKeptAndLeaveTheOriginalsAlone()
     {
         var open = await book.OpenAsync(SmallBook.Rewritten, Release.ReadSample("a566b0b", "storage"));

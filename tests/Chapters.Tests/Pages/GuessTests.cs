@@ -127,6 +127,7 @@ public sealed class GuessTests(FrozenBook book)
     [InlineData("index.html", "cell-10.output")]
     [InlineData("07-consensus.html", "cell-10")]
     [InlineData("07-consensus.html", "cell-10.output")]
+    [Trait("Runs", "InFull")]
     public async Task Link_ToBelowAFoldedChart_EndsWithItsTargetAtTheTop(string from, string target)
     {
         var open = await book.OpenAsync("index.html", new() { Predicts = true });

@@ -14,6 +14,7 @@ public sealed class LongCellTests(FrozenLiveBook book)
         $"{string.Concat(Enumerable.Repeat("// hay\n", 400))}// {new string('x', 200)} farAway";
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Find_InTheEditor_ShowsALineThatWasNotRendered()
     {
         var open = await OpenAtTheTopOfTheCellAsync();
@@ -47,6 +48,7 @@ public sealed class LongCellTests(FrozenLiveBook book)
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Print_WithAnOpenEditorAndAWideTable_CutsOffNothingAndHasNoControls()
     {
         var open = await OpenAtTheTopOfTheCellAsync();

@@ -14,6 +14,7 @@ public sealed class NavigationTests(SmallBook book)
     [InlineData(700)]
     [InlineData(390)]
     [InlineData(320)]
+    [Trait("Runs", "InFull")]
     public async Task Header_FarDownAPage_IsInViewAndClearOfTheLinkTarget(int width)
     {
         var open = await book.OpenAsync(FarDown, view: new() { Width = width, ColorScheme = ColorScheme.Dark });

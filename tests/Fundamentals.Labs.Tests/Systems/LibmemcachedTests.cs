@@ -8,6 +8,7 @@ public sealed class LibmemcachedTests
     private static readonly string[] Keys = [.. Enumerable.Range(1, 1000).Select(i => $"größe:{i}")];
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public void ServersFor_KetamaWeightedOnUpTo100Servers_AreThoseOfKetamaRing()
     {
         Assert.SkipUnless(Libmemcached.IsInstalled, "No libmemcached. On Debian and Ubuntu: apt-get install libmemcached-dev");

@@ -15,7 +15,7 @@ public sealed class IsolationDifferentialTests
         Compare(level, Sweep.Of(6_000), SmallTransactions.FromSloppyDatabase);
 
     [Fact]
-    [Trait("Runs", "InCi")]
+    [Trait("Runs", "InFull")]
     public void Check_OpenVersionOrders_AgreesWithBruteForce() =>
         Compare(IsolationModel.SnapshotIsolation, Sweep.Of(2_000), SmallTransactions.WithUnreadAppends);
 

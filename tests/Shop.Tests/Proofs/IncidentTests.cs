@@ -39,7 +39,7 @@ public sealed class IncidentTests
         File.ReadAllText(PathOf("../../README.md")));
 
     [Theory]
-    [Trait("Runs", "InCi")]
+    [Trait("Runs", "InFull")]
     [MemberData(nameof(Tickets))]
     public async Task OnPostgres_TheBrokenShopFailsAndTheRepairedOnePasses(int ticket)
     {

@@ -111,7 +111,7 @@ public sealed class SystemDiagramTests
     }
 
     [Fact]
-    [Trait("Runs", "InCi")]
+    [Trait("Runs", "InFull")]
     public void Draw_RandomSystems_IsLegibleAndLosesNoLabel()
     {
         for (var seed = 1; seed <= Sweep.Of(2000); seed++)
