@@ -6,14 +6,20 @@ namespace Shop;
 
 public static class DuplicateKeys
 {
-    private const int SqlitePrimaryKeyViolation = 1555;
+    /// <summary>Tells whether a save failed because this entity's table has such a row.</summary>
+    public static bool IsDuplicateKey<TEntity>(this DbUpdateException error, DbContext db) =>
+        IsDuplicateIn(db.Model.FindEntityType(typeof(TEntity))?.GetTableName(), error);
 
-    /// <summary>Tells whether a row with the same primary key exists.</summary>
-    public static bool IsDuplicateKey(this DbUpdateException error) => error.InnerException switch
+    /// <summary>The same for any of the save's tables. Use it only if it writes to one.</summary>
+    public static bool IsDuplicateKey(this DbUpdateException error) =>
+        error.Entries.Any(entry => IsDuplicateIn(entry.Metadata.GetTableName(), error));
+
+    // Match the table, because a clash in another one doesn't mean that the work is already done.
+    private static bool IsDuplicateIn(string? table, Exception error) => error.InnerException switch
     {
         PostgresException { SqlState: PostgresErrorCodes.UniqueViolation } postgres =>
-            postgres.ConstraintName == $"PK_{postgres.TableName}",
-        SqliteException sqlite => sqlite.SqliteExtendedErrorCode == SqlitePrimaryKeyViolation,
+            postgres.TableName == table,
+        SqliteException sqlite => sqlite.Message.Contains($"UNIQUE constraint failed: {table}."),
         _ => false,
     };
 }

@@ -1,3 +1,4 @@
+using System.Data.Common;
 using Microsoft.EntityFrameworkCore;
 
 namespace Shop;
@@ -37,6 +38,19 @@ public static class Databases
     public static async Task CreateDatabaseAsync(this IServiceProvider services)
     {
         await using var scope = services.CreateAsyncScope();
-        await scope.ServiceProvider.GetRequiredService<ShopDb>().Database.EnsureCreatedAsync();
+        var database = scope.ServiceProvider.GetRequiredService<ShopDb>().Database;
+        for (var attempt = 1; ; attempt++)
+        {
+            try
+            {
+                await database.EnsureCreatedAsync();
+                return;
+            }
+            catch (DbException) when (attempt < 5)
+            {
+                // Another server may be creating it at this moment.
+                await Task.Delay(200 * attempt);
+            }
+        }
     }
 }

@@ -15,12 +15,15 @@ public sealed record Reply(int Status, string Summary, object? Body = null)
 }
 
 /// <summary>In-memory versions of the payment provider, the warehouse and the recommendations service.</summary>
-public sealed class OutsideServices
+public sealed class OutsideServices(TimeProvider? clock = null)
 {
+    private static readonly TimeSpan KeyLifetime = TimeSpan.FromHours(24);
     private static readonly string[] Recommended = ["Solaris", "Middlemarch"];
 
     private readonly Lock _lock = new();
-    private readonly Dictionary<string, (string Body, Reply Reply)> _repliesByKey = [];
+    private readonly Dictionary<string, (string Body, Reply Reply, DateTimeOffset Expires)> _repliesByKey = [];
+
+    public static Reply ReusedKey { get; } = new(400, "refuses a key that was used for a different request");
 
     public IReadOnlyList<Charge> Charges { get; private set; } = [];
 
@@ -53,16 +56,17 @@ public sealed class OutsideServices
     {
         if (key is null)
             return ChargeCard(body);
-        if (_repliesByKey.TryGetValue(key, out var first))
+        var now = (clock ?? TimeProvider.System).GetUtcNow();
+        if (_repliesByKey.TryGetValue(key, out var first) && now < first.Expires)
         {
             return first.Body == body
                 ? first.Reply with { Summary = "recognizes the key and repeats its first response" }
-                : new(400, "refuses a key that was used for a different request");
+                : ReusedKey;
         }
 
         var reply = ChargeCard(body);
-        _repliesByKey[key] = (body, reply);
-        return reply;
+        _repliesByKey[key] = (body, reply, now + KeyLifetime);
+        return first.Reply is null ? reply : reply with { Summary = $"has forgotten the key, and {reply.Summary}" };
     }
 
     private Reply ChargeCard(string body)
@@ -72,6 +76,8 @@ public sealed class OutsideServices
             return new(400, "needs a card and an amount");
         if (card == "declined")
             return new(402, "declines the card");
+        if (card == "invalid")
+            return new(400, "doesn't know this card's token");
 
         var charge = new Charge(Charges.Count + 1, (string?)json["reference"], card, amountCents);
         Charges = [.. Charges, charge];

@@ -1,5 +1,3 @@
-using Polly;
-
 namespace Shop;
 
 /// <summary>Fetches the "customers also bought" titles for a product page.</summary>
@@ -25,8 +23,11 @@ public static class RecommendationsSetup
 {
     // No retries: the page can't wait for them, and a struggling service doesn't need more load.
     public static void AddRecommendationsClient(this IServiceCollection services) => services
-        .AddHttpClient<RecommendationsClient>(
-            http => http.BaseAddress = new("https://recommendations.example/"))
-        .AddResilienceHandler(
-            "optional", pipeline => pipeline.AddTimeout(TimeSpan.FromMilliseconds(500)));
+        .AddHttpClient<RecommendationsClient>(http =>
+        {
+            http.BaseAddress = new("https://recommendations.example/");
+
+            // This covers the body too. A resilience handler's timeout ends at the headers.
+            http.Timeout = TimeSpan.FromMilliseconds(500);
+        });
 }

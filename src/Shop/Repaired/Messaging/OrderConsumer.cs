@@ -1,11 +1,12 @@
 using System.Diagnostics;
+using System.Net;
 
 namespace Shop;
 
 public sealed class OrderConsumer(IServiceProvider root)
     : PollingWorker(root, TimeSpan.FromSeconds(1))
 {
-    private const int MaxDeliveries = 10;
+    private const int MaxDeliveries = 15;
 
     protected override async Task<bool> PollAsync(IServiceProvider services)
     {
@@ -13,9 +14,11 @@ public sealed class OrderConsumer(IServiceProvider root)
         if (await queue.ReceiveAsync() is not { } message)
             return false;
 
-        // Continue the trace of the request that published the message.
-        using var activity = Telemetry.Source.StartActivity(
-            "process order", ActivityKind.Consumer, parentId: message.GetHeader("traceparent"));
+        // Continue the publisher's trace. Without isRemote, an unsampled trace would end here.
+        var header = message.GetHeader("traceparent");
+        ActivityContext.TryParse(header, traceState: null, isRemote: true, out var parent);
+        using var activity =
+            Telemetry.Source.StartActivity("process order", ActivityKind.Consumer, parent);
         try
         {
             var fulfillment = services.GetRequiredService<Fulfillment>();
@@ -26,20 +29,20 @@ public sealed class OrderConsumer(IServiceProvider root)
             activity?.AddException(error).SetStatus(ActivityStatusCode.Error);
             Logger.LogError(error, "Message {MessageId} failed", message.Id);
             await OnFailureAsync(queue, message, error);
-            return false;
+            return true;
         }
 
         await queue.CompleteAsync(message);
         return true;
     }
 
-    // The delays add up to 17 minutes, so a short outage dead-letters nothing.
+    // The delays let other orders pass, and add up to 105 minutes, which outlasts most outages.
     private static Task OnFailureAsync(MessageQueue queue, QueueMessage message, Exception error)
     {
-        if (message.Deliveries >= MaxDeliveries)
-            return queue.DeadLetterAsync(message, error.Message);
-
-        var delay = TimeSpan.FromSeconds(Math.Pow(2, message.Deliveries));
-        return queue.AbandonAsync(message, delay);
+        var isPermanent =
+            error is HttpRequestException { StatusCode: HttpStatusCode.UnprocessableEntity };
+        return isPermanent || message.Deliveries >= MaxDeliveries
+            ? queue.DeadLetterAsync(message, error.Message)
+            : queue.AbandonAsync(message, TimeSpan.FromMinutes(message.Deliveries));
     }
 }

@@ -14,9 +14,9 @@ public sealed class Checkout(ShopDb db, PaymentClient payments)
                 return SoldOut(order);
             await PayAsync(order);
         }
-        catch (DbUpdateException error) when (error.IsDuplicateKey())
+        catch (DbUpdateException error) when (error.IsDuplicateKey<Order>(db))
         {
-            // The customer's browser sent the same order again.
+            // The browser sent the same order again, or EF Core repeated a commit that had worked.
         }
 
         return await db.Orders.AsNoTracking().SingleAsync(o => o.Id == order.Id);
@@ -26,23 +26,8 @@ public sealed class Checkout(ShopDb db, PaymentClient payments)
     public async Task PayAsync(Order order)
     {
         var status = await payments.ChargeAsync(order);
-        if (status == OrderStatus.Pending)
-            return;
-
-        // Two servers may get here with the same order. Only one of them changes the row.
-        await using var transaction = await db.Database.BeginTransactionAsync();
-        var rows = await db.Orders
-            .Where(o => o.Id == order.Id && o.Status == OrderStatus.Pending)
-            .ExecuteUpdateAsync(s => s.SetProperty(o => o.Status, status));
-        if (rows == 0)
-            return;
-
-        if (status == OrderStatus.Paid)
-            db.Outbox.Add(OutboxMessage.For(OrderPaid.From(order)));
-        else
-            await ReleaseStockAsync(order);
-        await db.SaveChangesAsync();
-        await transaction.CommitAsync();
+        if (status != OrderStatus.Pending)
+            await SettleAsync(order, status);
     }
 
     private static Order SoldOut(Order order)
@@ -51,9 +36,9 @@ public sealed class Checkout(ShopDb db, PaymentClient payments)
         return order;
     }
 
-    private async Task<bool> TryReserveAsync(Order order)
+    private Task<bool> TryReserveAsync(Order order) => TryCommitAsync(async () =>
     {
-        await using var transaction = await db.Database.BeginTransactionAsync();
+        // The order's primary key keeps a repeat from taking another copy.
         db.Orders.Add(order);
         await db.SaveChangesAsync();
 
@@ -61,14 +46,40 @@ public sealed class Checkout(ShopDb db, PaymentClient payments)
         var rows = await db.Products
             .Where(p => p.Id == order.ProductId && p.Stock >= order.Quantity)
             .ExecuteUpdateAsync(s => s.SetProperty(p => p.Stock, p => p.Stock - order.Quantity));
+        return rows > 0;
+    });
+
+    private Task<bool> SettleAsync(Order order, OrderStatus status) => TryCommitAsync(async () =>
+    {
+        // Two servers may get here with the same order. Only one of them changes the row.
+        var rows = await db.Orders
+            .Where(o => o.Id == order.Id && o.Status == OrderStatus.Pending)
+            .ExecuteUpdateAsync(s => s.SetProperty(o => o.Status, status));
         if (rows == 0)
             return false;
 
-        await transaction.CommitAsync();
+        if (status == OrderStatus.Paid)
+            db.Outbox.Add(OutboxMessage.For(OrderPaid.From(order)));
+        else
+            await ReleaseStockAsync(order);
+        await db.SaveChangesAsync();
         return true;
-    }
+    });
 
     private Task<int> ReleaseStockAsync(Order order) => db.Products
         .Where(p => p.Id == order.ProductId)
         .ExecuteUpdateAsync(s => s.SetProperty(p => p.Stock, p => p.Stock + order.Quantity));
+
+    // Commits the work if it returns true. With EnableRetryOnFailure, the strategy repeats the
+    // whole transaction, even one whose commit worked, so the work must be safe to repeat.
+    private Task<bool> TryCommitAsync(Func<Task<bool>> work) =>
+        db.Database.CreateExecutionStrategy().ExecuteAsync(async () =>
+        {
+            db.ChangeTracker.Clear();
+            await using var transaction = await db.Database.BeginTransactionAsync();
+            var shouldCommit = await work();
+            if (shouldCommit)
+                await transaction.CommitAsync();
+            return shouldCommit;
+        });
 }

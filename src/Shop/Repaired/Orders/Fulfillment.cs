@@ -21,7 +21,7 @@ public sealed class Fulfillment(ShopDb db, WarehouseClient warehouse)
         {
             await db.SaveChangesAsync();
         }
-        catch (DbUpdateException error) when (error.IsDuplicateKey())
+        catch (DbUpdateException error) when (error.IsDuplicateKey<InboxEntry>(db))
         {
             // Already processed. Return normally, so that the message is acknowledged.
         }

@@ -4,13 +4,15 @@ namespace Shop;
 
 public static class OrderEndpoints
 {
+    private const string CookiePrefix = "order-";
+
     public static void MapOrders(this IEndpointRouteBuilder app)
     {
         app.MapPost("/orders", PlaceOrderAsync);
         app.MapGet("/orders/{id:guid}", async (Guid id, ShopDb db) =>
             await db.Orders.FindAsync(id) is { } order ? Results.Ok(order) : Results.NotFound());
         app.MapGet("/customers/{name}/orders", (string name, OrderHistory page, HttpRequest http) =>
-            page.ListAsync(name, lastOrder: http.Cookies["last-order"]));
+            page.ListAsync(name, RecentOrders(http)));
         app.MapGet("/customers/{name}/points", (string name, ShopDb db) =>
             db.Points.Where(entry => entry.Customer == name).SumAsync(entry => entry.Points));
     }
@@ -18,12 +20,31 @@ public static class OrderEndpoints
     private static async Task<IResult> PlaceOrderAsync(
         OrderRequest request, ShopDb db, TimeProvider clock, Checkout checkout, HttpResponse http)
     {
-        if (await request.ToOrderAsync(db, clock) is not { } order)
+        if (await request.ToOrderAsync(db, clock) is not { } requested)
             return Results.Problem($"There is no product {request.ProductId}.", statusCode: 400);
 
-        order = await checkout.PlaceAsync(order);
+        var order = await checkout.PlaceAsync(requested);
+        if (!IsSameRequest(order, requested))
+            return Results.Problem("Another order has this ID. Use a new one.", statusCode: 422);
+
+        // One cookie per order, so that a late or repeated response can't overwrite a newer one.
+        var forHalfADay = new CookieOptions { HttpOnly = true, MaxAge = TimeSpan.FromHours(12) };
         if (order.Status != OrderStatus.SoldOut)
-            http.Cookies.Append("last-order", order.Id.ToString(), new() { HttpOnly = true });
-        return order.ToResponse();
+            http.Cookies.Append($"{CookiePrefix}{order.Id}", "1", forHalfADay);
+
+        return order.Status == OrderStatus.Canceled
+            ? Results.Problem("The payment failed, and you weren't charged.", statusCode: 424)
+            : order.ToResponse();
     }
+
+    private static string[] RecentOrders(HttpRequest http) =>
+    [
+        .. http.Cookies.Keys
+            .Where(name => name.StartsWith(CookiePrefix, StringComparison.Ordinal))
+            .Select(name => name[CookiePrefix.Length..]),
+    ];
+
+    private static bool IsSameRequest(Order a, Order b) =>
+        (a.Customer, a.ProductId, a.Quantity, a.Address, a.Card)
+            == (b.Customer, b.ProductId, b.Quantity, b.Address, b.Card);
 }

@@ -5,12 +5,12 @@ namespace Shop;
 /// <summary>The "My orders" page, which is too busy to run on the primary.</summary>
 public sealed class OrderHistory(ReplicaDb replica, ShopDb primary)
 {
-    // lastOrder comes from a cookie that the checkout sets, so it reaches every server.
-    public async Task<List<Order>> ListAsync(string customer, string? lastOrder)
+    // The IDs come from cookies that the checkout sets, so they reach every server.
+    public async Task<List<Order>> ListAsync(string customer, string[] recentOrderIds)
     {
         var orders = await ListAsync(replica, customer);
-        var hasCaughtUp = !Guid.TryParse(lastOrder, out var id)
-            || orders.Exists(o => o.Id == id && o.Status != OrderStatus.Pending);
+        var hasCaughtUp = recentOrderIds.All(id =>
+            orders.Exists(o => o.Id.ToString() == id && o.Status != OrderStatus.Pending));
         return hasCaughtUp ? orders : await ListAsync(primary, customer);
     }
 

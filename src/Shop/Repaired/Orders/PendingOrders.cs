@@ -12,11 +12,23 @@ public sealed class PendingOrders(IServiceProvider root)
         var cutoff = Clock.GetUtcNow().UtcDateTime.AddMinutes(-1);
         var orders = await services.GetRequiredService<ShopDb>().Orders
             .Where(o => o.Status == OrderStatus.Pending && o.PlacedAt < cutoff)
+            .OrderByDescending(o => o.PlacedAt)
             .AsNoTracking()
             .ToListAsync();
 
-        foreach (var order in orders)
-            await services.GetRequiredService<Checkout>().PayAsync(order);
+        foreach (var order in orders.TakeWhile(_ => !IsStopping))
+        {
+            try
+            {
+                await services.GetRequiredService<Checkout>().PayAsync(order);
+            }
+            catch (Exception error)
+            {
+                // One order that always fails mustn't block the others.
+                Logger.LogError(error, "Order {OrderId} is still pending", order.Id);
+            }
+        }
+
         return false;
     }
 }

@@ -9,6 +9,9 @@ public enum OrderStatus
     Paid,
     Declined,
     SoldOut,
+
+    /// <summary>The shop gave up on the order, and the card wasn't charged.</summary>
+    Canceled,
 }
 
 public sealed class Order

@@ -18,10 +18,16 @@ public static class OrderEndpoints
     private static async Task<IResult> PlaceOrderAsync(
         OrderRequest request, ShopDb db, TimeProvider clock, Checkout checkout)
     {
-        if (await request.ToOrderAsync(db, clock) is not { } order)
+        if (await request.ToOrderAsync(db, clock) is not { } requested)
             return Results.Problem($"There is no product {request.ProductId}.", statusCode: 400);
 
-        order = await checkout.PlaceAsync(order);
+        var order = await checkout.PlaceAsync(requested);
+        if (!IsSameRequest(order, requested))
+            return Results.Problem("Another order has this ID. Use a new one.", statusCode: 422);
         return order.ToResponse();
     }
+
+    private static bool IsSameRequest(Order a, Order b) =>
+        (a.Customer, a.ProductId, a.Quantity, a.Address, a.Card)
+            == (b.Customer, b.ProductId, b.Quantity, b.Address, b.Card);
 }

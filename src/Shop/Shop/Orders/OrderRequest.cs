@@ -6,7 +6,7 @@ namespace Shop;
 /// <summary>The checkout page generates the order ID, and reuses it if it retries.</summary>
 public sealed record OrderRequest(
     [Required] Guid? OrderId,
-    [Required, RegularExpression(@"[\w .'-]{1,40}")] string Customer,
+    [Required, RegularExpression(@"[\w .'’-]{1,40}")] string Customer,
     int ProductId,
     [Range(1, 100)] int Quantity,
     [Required, RegularExpression(@"[^\x00]{1,200}")] string Address,
