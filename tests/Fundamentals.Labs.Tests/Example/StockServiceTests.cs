@@ -29,11 +29,11 @@ public sealed class StockServiceTests
         // A first request can be slow enough to span the whole partition.
         await Task.WhenAll(ReadStockAsync(buyer), ReadStockAsync(visitor));
 
-        var run = await LabRecording.RecordAsync(lab, 4.Seconds, clients, async () =>
+        var run = await LabRecording.RecordAsync(lab, 5.Seconds, clients, async () =>
         {
             await Task.Delay(1.Seconds);
             using (lab.Network.Partition("second", "redis"))
-                await Task.Delay(2.Seconds);
+                await Task.Delay(3.Seconds); // The Redis client checks its timeouts only once per second.
         });
 
         var verdict = run.Check("linearizable");
