@@ -20,11 +20,12 @@ public sealed class HappyPath
 
         world.Require(world.Network.Outside.Charges is [{ AmountCents: 4000 }], "Ann should be charged 40 EUR, once.");
         world.Require(world.Stock() == Facts.InitialStock - 2, "The stock should go down by 2.");
-        world.Require(world.HasShipped(purchase), $"The order should ship. {World.RealClockNote}");
+        world.Require(world.HasShipped(purchase), $"The order should ship.{world.ClockNote}");
         world.Require(world.PointsOf("Ann") == 40, "Ann should have 40 points.");
         world.Require(ann.Get("/customers/Ann/orders").Body?.AsArray().Count == 1, "Ann should see her order.");
         world.Require(ann.Get("/bestsellers").Body?.ToJsonString() == "[1]", "Her book should be the bestseller.");
-    });
+    },
+    hasSeparateReplica: false);
 
     [Fact]
     public Task A_declined_or_sold_out_order_changes_nothing() => Scenario.Run(world =>

@@ -4,25 +4,21 @@ namespace Incidents;
 public sealed class Ticket01
 {
     [Fact]
-    public async Task A_lost_response_charges_the_card_once()
-    {
-        foreach (var fault in new[] { Fault.LosesTheResponse, Fault.NeverResponds, Fault.FailsAfterTheWork(504) })
+    public Task A_lost_response_charges_the_card_once() => Scenario.ForEach(
+        [Fault.LosesTheResponse, Fault.NeverResponds, Fault.FailsAfterTheWork(504), Fault.StallsTheBody],
+        (world, fault) =>
         {
-            await Scenario.Run(world =>
-            {
-                var ann = world.Customer("Ann");
-                var purchase = ann.NewPurchase();
-                world.Network.Break(Service.Payments, fault, times: 1);
+            var ann = world.Customer("Ann");
+            var purchase = ann.NewPurchase();
+            world.Network.Break(Service.Payments, fault, times: 1);
 
-                // After an error page, she presses the button again.
-                if (ann.Buy(purchase).Status >= 500)
-                    ann.Buy(purchase);
-                world.Settle();
+            // After an error page or a long wait, she presses the button again.
+            if (ann.TryBuy(purchase) is null or { Status: >= 500 })
+                ann.TryBuy(purchase);
+            world.Settle();
 
-                RequireOneCharge(world, purchase);
-            });
-        }
-    }
+            RequireOneCharge(world, purchase);
+        });
 
     [Fact]
     public Task A_double_click_charges_the_card_once() => Scenario.ForEachStep(world =>
@@ -58,5 +54,6 @@ public sealed class Ticket01
     {
         var charges = world.ChargesFor(purchase);
         world.Require(charges == 1, $"Ann placed one order and was charged {charges} times.");
+        world.RequireBooksBalance(Ledgers.Parcels | Ledgers.Points);
     }
 }

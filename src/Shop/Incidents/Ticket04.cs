@@ -3,33 +3,56 @@ namespace Incidents;
 /// <summary>Charged, but there's no order.</summary>
 public sealed class Ticket04
 {
-    [Fact]
-    public Task A_crash_leaves_no_charge_without_an_order() => Scenario.ForEachStep(world =>
+    [Theory]
+    [InlineData(Mishap.Crash, "visa")]
+    [InlineData(Mishap.Crash, "declined")]
+    [InlineData(Mishap.DatabaseError, "visa")]
+    public Task A_broken_checkout_leaves_no_charge_without_an_order(Mishap mishap, string card) => Scenario.ForEachStep(world =>
     {
         var ann = world.Customer("Ann");
-        var purchase = ann.NewPurchase();
-        world.Steps.CrashBefore(step => step is { Actor: "Ann", Kind: not StepKind.AfterRead });
+        var purchase = ann.NewPurchase() with { Card = card };
+        world.Steps.Inject(mishap, step => step is { Actor: "Ann", IsChange: true });
 
         ann.Buy(purchase);
         world.Settle();
 
-        RequireBooksBalance(world, purchase);
         world.Require(world.ChargesFor(purchase) <= 1, $"Ann was charged {world.ChargesFor(purchase)} times.");
+        world.RequireBooksBalance(Ledgers.Money | Ledgers.Stock);
     });
 
     [Fact]
-    public Task An_outage_leaves_no_charge_without_an_order() => Scenario.Run(world =>
-    {
-        var ann = world.Customer("Ann");
-        var purchase = ann.NewPurchase();
-        world.Network.Break(Service.Payments, Fault.LosesTheResponse);
+    public Task An_outage_leaves_no_charge_without_an_order() => Scenario.ForEach(
+        [Fault.LosesTheResponse, Fault.StallsTheBody, Fault.RefusesConnections],
+        (world, fault) =>
+        {
+            var ann = world.Customer("Ann");
+            world.Network.Break(Service.Payments, fault);
 
-        ann.Buy(purchase);
-        world.Network.Heal(Service.Payments);
-        world.Settle();
+            ann.TryBuy(ann.NewPurchase());
+            world.Settle();
 
-        RequireBooksBalance(world, purchase);
-    });
+            world.RequireBooksBalance(Ledgers.Money | Ledgers.Stock);
+        });
+
+    [Fact]
+    public Task An_outage_that_outlasts_the_key_charges_nobody_again() => Scenario.ForEach(
+        [Fault.LosesTheResponse, Fault.RefusesConnections],
+        (world, fault) =>
+        {
+            var ann = world.Customer("Ann");
+            var purchase = ann.NewPurchase();
+            world.Network.Break(Service.Payments, fault);
+            ann.TryBuy(purchase);
+            var allowedCharges = Math.Max(1, world.ChargesFor(purchase));
+
+            world.Network.Break(Service.Payments, Fault.RefusesConnections);
+            world.Skip(TimeSpan.FromHours(25), step: TimeSpan.FromHours(5));
+            world.RequireBooksBalance(Ledgers.Money | Ledgers.Stock);
+
+            world.Require(
+                world.ChargesFor(purchase) <= allowedCharges,
+                "Ann was charged again, because the shop retried after the provider had forgotten her idempotency key.");
+        });
 
     // To another server, a checkout that is merely slow looks like one that has crashed.
     [Theory]
@@ -49,17 +72,6 @@ public sealed class Ticket04
         ann.Await(checkout);
         world.Settle();
 
-        RequireBooksBalance(world, purchase);
+        world.RequireBooksBalance(Ledgers.Money | Ledgers.Stock);
     });
-
-    private static void RequireBooksBalance(World world, Purchase purchase)
-    {
-        var (status, isCharged, stock) = (world.StatusOf(purchase), world.ChargesFor(purchase) > 0, world.Stock());
-        var expectedStock = Facts.InitialStock - (isCharged ? 1 : 0);
-        world.Require(!isCharged || status is not null, "Ann was charged, but the shop has no record of her order.");
-        world.Require(status != "Pending", $"Ann's order is still pending, and nothing will finish it. {World.RealClockNote}");
-        world.Require(!isCharged || status == "Paid", $"Ann was charged, but her order's status is {status}.");
-        world.Require(isCharged || status != "Paid", "Ann's order counts as paid, but her card wasn't charged.");
-        world.Require(stock == expectedStock, $"The stock should be {expectedStock}, but it's {stock}.");
-    }
 }

@@ -3,32 +3,56 @@ namespace Incidents;
 /// <summary>Paid, but never shipped.</summary>
 public sealed class Ticket05
 {
-    [Fact]
-    public Task An_order_ships_if_and_only_if_it_is_paid_despite_a_crash() => Scenario.ForEachStep(world =>
+    [Theory]
+    [InlineData(Mishap.Crash)]
+    [InlineData(Mishap.DatabaseError)]
+    public Task An_order_ships_if_and_only_if_it_is_paid(Mishap mishap) => Scenario.ForEachStep(world =>
     {
         var ann = world.Customer("Ann");
-        var purchase = ann.NewPurchase();
-        world.Steps.CrashBefore(step => step.Kind is StepKind.Write or StepKind.Call);
+        world.Steps.Inject(mishap, step => step.IsChange);
 
-        ann.Buy(purchase);
+        ann.Buy(ann.NewPurchase());
         world.Settle();
 
-        var (isPaid, hasShipped) = (world.IsPaid(purchase), world.HasShipped(purchase));
-        world.Require(!isPaid || hasShipped, "Ann's order is paid, but the warehouse never heard of it.");
-        world.Require(isPaid || !hasShipped, "The warehouse sent a parcel, but the shop has no paid order for it.");
+        world.RequireBooksBalance(Ledgers.Parcels);
+    });
+
+    // On PostgreSQL, Bob's rows then get the higher IDs but are visible first.
+    [Fact]
+    public Task An_order_ships_although_a_later_one_commits_first() => Scenario.ForEachStep(world =>
+    {
+        var (ann, bob) = (world.Customer("Ann"), world.Customer("Bob"));
+        world.Steps.PauseBefore(step => step is { Actor: "Ann", Text: "commit" });
+
+        var annsCheckout = ann.StartBuying(ann.NewPurchase());
+        var bobsCheckout = bob.StartBuying(bob.NewPurchase() with { ProductId = 2 });
+        world.Wait(TimeSpan.FromSeconds(5));
+        world.Steps.Resume();
+        ann.Await(annsCheckout);
+        bob.Await(bobsCheckout);
+
+        world.RequireBooksBalance(Ledgers.All);
+    });
+
+    [Fact]
+    public Task A_declined_order_does_not_ship() => Scenario.Run(world =>
+    {
+        var ann = world.Customer("Ann");
+
+        ann.Buy(ann.NewPurchase() with { Card = "declined" });
+        world.Settle();
+
+        world.RequireBooksBalance(Ledgers.All);
     });
 
     [Fact]
     public Task An_order_is_accepted_while_the_warehouse_is_down() => Scenario.Run(world =>
     {
         var ann = world.Customer("Ann");
-        var purchase = ann.NewPurchase();
         world.Network.Break(Service.Warehouse, Fault.RefusesConnections);
 
-        world.Require(ann.Buy(purchase).Status == 201, "The checkout shouldn't depend on the warehouse.");
-        world.Network.Heal(Service.Warehouse);
-        world.Settle();
+        world.Require(ann.Buy(ann.NewPurchase()).Status == 201, "The checkout shouldn't depend on the warehouse.");
 
-        world.Require(world.HasShipped(purchase), $"Ann's order never shipped. {World.RealClockNote}");
+        world.RequireBooksBalance(Ledgers.All);
     });
 }

@@ -3,11 +3,13 @@ namespace Incidents;
 /// <summary>Double loyalty points.</summary>
 public sealed class Ticket06
 {
-    [Fact]
-    public Task A_crash_in_the_background_awards_the_points_once() => Scenario.ForEachStep(world =>
+    [Theory]
+    [InlineData(Mishap.Crash)]
+    [InlineData(Mishap.DatabaseError)]
+    public Task A_failure_in_the_background_awards_the_points_once(Mishap mishap) => Scenario.ForEachStep(world =>
     {
         var ann = world.Customer("Ann");
-        world.Steps.CrashBefore(IsBackgroundWork);
+        world.Steps.Inject(mishap, IsBackgroundWork);
 
         ann.Buy(ann.NewPurchase());
         world.Settle();
@@ -44,7 +46,7 @@ public sealed class Ticket06
     });
 
     // Reads are left out, because an idle worker never stops making them.
-    private static bool IsBackgroundWork(Step step) => step is { IsByWorker: true, Kind: StepKind.Write or StepKind.Call };
+    private static bool IsBackgroundWork(Step step) => step is { IsByWorker: true, IsChange: true };
 
     private static void RequirePoints(World world, int expected)
     {
@@ -56,5 +58,6 @@ public sealed class Ticket06
         var calls = world.Network.Calls.Count;
         world.Settle();
         world.Require(world.Network.Calls.Count == calls, "Ann's order was handled, but its message keeps coming back.");
+        world.RequireBooksBalance(Ledgers.All);
     }
 }

@@ -3,38 +3,44 @@ namespace Incidents;
 /// <summary>Nothing has shipped since this morning.</summary>
 public sealed class Ticket07
 {
-    [Theory]
-    [InlineData("PO Box 7")]
-    [InlineData("7 Crash Lane")]
-    public Task An_order_that_cannot_ship_is_set_aside(string address) => Scenario.Run(world =>
-    {
-        var (bob, ann) = (world.Customer("Bob"), world.Customer("Ann"));
-        var (unshippable, ordinary) = (bob.NewPurchase() with { Address = address }, ann.NewPurchase());
-        world.Network.Break(Service.Warehouse, Fault.Fails(500), containing: "Crash Lane");
+    [Fact]
+    public Task An_order_that_cannot_ship_is_set_aside() => Scenario.ForEach(
+        [Fault.Fails(422), Fault.Fails(500), Fault.NeverResponds, Fault.StallsTheBody],
+        (world, fault) =>
+        {
+            var (bob, ann) = (world.Customer("Bob"), world.Customer("Ann"));
+            var (unshippable, ordinary) = (bob.NewPurchase() with { Address = "PO Box 7" }, ann.NewPurchase());
+            world.Network.Break(Service.Warehouse, fault, containing: "PO Box");
 
-        bob.Buy(unshippable);
-        ann.Buy(ordinary);
-        world.Scheduler.RunFor(TimeSpan.FromMinutes(5), until: () => world.HasShipped(ordinary));
+            bob.Buy(unshippable);
+            ann.Buy(ordinary);
+            world.Scheduler.RunFor(TimeSpan.FromMinutes(5), until: () => world.HasShipped(ordinary));
+            world.Require(
+                world.HasShipped(ordinary), "There's nothing wrong with Ann's order, but after 5 minutes it hasn't shipped.");
 
-        world.Require(world.HasShipped(ordinary), "There's nothing wrong with Ann's order, but after 5 minutes it hasn't shipped.");
-        world.Settle(halfHours: 24);
-        world.Require(
-            world.IsDeadLettered($"{unshippable.OrderId}"),
-            "Bob has paid for an order that can't ship, but support can't find it in /admin/dead-letters.");
-    });
+            bool IsSetAside() => world.IsDeadLettered($"{unshippable.OrderId}");
+            world.Skip(TimeSpan.FromHours(12), step: TimeSpan.FromMinutes(1), until: IsSetAside);
+            world.Require(
+                IsSetAside(), "Bob has paid for an order that can't ship, but support can't find it in /admin/dead-letters.");
+            world.RequireBooksBalance(Ledgers.Money | Ledgers.Stock);
+        });
 
     [Fact]
-    public Task A_five_minute_outage_loses_no_order() => Scenario.Run(world =>
-    {
-        var ann = world.Customer("Ann");
-        var purchase = ann.NewPurchase();
-        world.Network.Break(Service.Warehouse, Fault.Fails(503));
+    public Task A_five_minute_outage_loses_no_order() => Scenario.ForEach(
+        [Fault.Fails(503), Fault.Fails(429)],
+        (world, fault) =>
+        {
+            var ann = world.Customer("Ann");
+            var purchase = ann.NewPurchase();
+            world.Network.Break(Service.Warehouse, fault);
 
-        ann.Buy(purchase);
-        world.Wait(TimeSpan.FromMinutes(5));
-        world.Network.Heal(Service.Warehouse);
-        world.Settle(halfHours: 2);
+            ann.Buy(purchase);
+            world.Wait(TimeSpan.FromMinutes(5));
+            world.Network.Heal(Service.Warehouse);
+            world.Skip(TimeSpan.FromHours(1), step: TimeSpan.FromMinutes(1), until: () => world.HasShipped(purchase));
 
-        world.Require(world.HasShipped(purchase), "The warehouse was down for only 5 minutes, but Ann's order never shipped.");
-    });
+            world.Require(
+                world.HasShipped(purchase), "The warehouse was down for only 5 minutes, but Ann's order never shipped.");
+            world.RequireBooksBalance(Ledgers.All);
+        });
 }

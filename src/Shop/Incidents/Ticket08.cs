@@ -40,6 +40,21 @@ public sealed class Ticket08
 
         var list = visitor.Get("/bestsellers").Body?.ToJsonString();
         world.Require(list == "[1]", "Two minutes after the first sale, the list still doesn't show it.");
+    },
+    hasSeparateReplica: false);
+
+    [Fact]
+    public Task A_failed_query_is_not_cached() => Scenario.ForEachStep(world =>
+    {
+        var visitor = world.Customer("Visitor");
+        world.Steps.Inject(Mishap.DatabaseError, step => step.Text.Contains("read Orders"));
+
+        visitor.Get("/bestsellers");
+        world.Steps.Resume();
+        world.Wait(TimeSpan.FromSeconds(10));
+
+        world.Require(
+            visitor.Get("/bestsellers").Status == 200, "One query failed, and ten seconds later the page is still down.");
     });
 
     private static int QueriesByVisitors(World world) =>

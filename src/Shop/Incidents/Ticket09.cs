@@ -54,7 +54,14 @@ public sealed class Ticket09
         world.Require(queries <= 1, $"Ten views in 30 s made {queries} queries. The page is too busy for that.");
 
         maya.Await(StartPriceChange(maya));
-        world.Wait(TimeSpan.FromSeconds(61));
+        RequireNewPrice(world, maya.Get(Page));
+        for (var view = 0; view < 3; view++)
+        {
+            world.Wait(TimeSpan.FromSeconds(20));
+            ann.Get(Page, world.ServerB);
+        }
+
+        world.Wait(TimeSpan.FromSeconds(1));
         world.Story.Note("A minute passes, which is how long the other servers may take.");
         RequireNewPrice(world, ann.Get(Page, world.ServerB));
     });

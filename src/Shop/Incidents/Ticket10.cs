@@ -6,22 +6,21 @@ public sealed class Ticket10
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(2);
 
     [Fact]
-    public async Task The_page_loads_within_two_seconds_without_recommendations()
-    {
-        Fault[] faults = [Fault.NeverResponds, Fault.Fails(500), Fault.RefusesConnections, Fault.Fails(200)];
-        foreach (var fault in faults)
+    public Task The_page_loads_within_two_seconds_without_recommendations() => Scenario.ForEach(
+        [Fault.NeverResponds, Fault.Fails(500), Fault.RefusesConnections, Fault.Fails(200), Fault.StallsTheBody],
+        (world, fault) =>
         {
-            await Scenario.Run(world =>
+            world.Network.Break(Service.Recommendations, fault);
+            foreach (var name in new[] { "Ann", "Bob" })
             {
-                var ann = world.Customer("Ann");
-                world.Network.Break(Service.Recommendations, fault);
+                var visitor = world.Customer(name);
 
-                var page = ann.Await(ann.Start(HttpMethod.Get, "/products/1"), Budget);
+                var page = visitor.Await(visitor.Start(HttpMethod.Get, "/products/1"), Budget);
 
-                world.Require(page.Status == 200 && (int?)page.Body?["priceCents"] == 2000, "Ann can't see the book's price.");
-            });
-        }
-    }
+                world.Require(
+                    page.Status == 200 && (int?)page.Body?["priceCents"] == 2000, $"{name} can't see the book's price.");
+            }
+        });
 
     [Fact]
     public Task Recommendations_come_back_when_the_service_does() => Scenario.Run(world =>

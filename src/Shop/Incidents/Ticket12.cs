@@ -7,6 +7,8 @@ public sealed class Ticket12
     public Task Each_parcel_belongs_to_the_trace_of_its_checkout() => Scenario.Run(world =>
     {
         Customer[] customers = [world.Customer("Ann"), world.Customer("Bob")];
+        customers[1].IsSampled = false;
+        world.Story.Note("Ann's trace is sampled and Bob's isn't, so only its ID in the logs connects his order's steps.");
         var purchases = Array.ConvertAll(customers, customer => customer.NewPurchase());
         foreach (var (customer, purchase) in customers.Zip(purchases))
             customer.Buy(purchase);

@@ -102,7 +102,7 @@ public sealed class IncidentTests
             "a transaction" => WrongFixes.WithTransaction(),
             "a transaction that writes first" => WithReadModifyWrite(),
             _ => RightFixes.WithReservation("""
-                var isReserved = await db.Database.ExecuteSqlAsync($"UPDATE Products SET Stock = Stock - 1 WHERE Id = 1 AND Stock > 0") == 1;
+                var isReserved = await db.Database.ExecuteSqlAsync($"UPDATE Products SET Stock = Stock - 1 WHERE Id = {order.ProductId} AND Stock > 0") == 1;
                 """),
         }).Build("Sqlite");
 
@@ -110,29 +110,53 @@ public sealed class IncidentTests
         (await Verdict.OfAsync(build with { Database = "Postgres" }, 3)).Is(onPostgres);
     }
 
+    [Theory]
+    [Trait("Runs", "InFull")]
+    [InlineData("a cursor", Outcome.Passes, "", Outcome.Fails)]
+    [InlineData("a transaction around the publish", Outcome.Undecided, "waits for itself", Outcome.Passes)]
+    [InlineData("SKIP LOCKED", Outcome.Undecided, "SKIP LOCKED", Outcome.Passes)]
+    public async Task RelayThatDependsOnTheDatabase_IsJudgedOnPostgres(string name, Outcome onSqlite, string why, Outcome onPostgres)
+    {
+        LabServers.Require();
+        var build = (name switch
+        {
+            "a cursor" => Repaired
+                .Edit("Outbox.cs", "m.ClaimedUntil <= now", "m.Id > _sent")
+                .Edit("Outbox.cs", RightFixes.DeleteFromOutbox, "_sent = message.Id;")
+                .Edit("Outbox.cs", "protected override", "long _sent; protected override"),
+            "a transaction around the publish" => RightFixes.WithRelayInATransaction("unclaimed.OrderBy(m => m.Id)"),
+            _ => RightFixes.WithRelayInATransaction(
+                """db.Outbox.FromSql($@"SELECT * FROM ""Outbox"" LIMIT 1 FOR UPDATE SKIP LOCKED")"""),
+        }).Build("Sqlite");
+
+        (await Verdict.OfAsync(build, 5)).Is(onSqlite, why);
+        (await Verdict.OfAsync(build with { Database = "Postgres" }, 5)).Is(onPostgres);
+    }
+
     private static ShopBuild BrokenOn(string database) =>
         BrokenBuilds.TryGetValue(database, out var build) ? build : BrokenBuilds[database] = Broken.Build(database);
 
     private static Variant WithReadModifyWrite() => Repaired.Edit(
-        "Checkout.cs", "// One statement checks", "if (rows == 0)", $"{WrongFixes.ReadModifyWrite} if (!isReserved)");
+        "Checkout.cs", "// One statement checks", "return rows > 0;", $"{WrongFixes.ReadModifyWrite} return isReserved;");
 
     private static Variant WithBug(int ticket) => ticket switch
     {
         1 => Repaired.Edit("PaymentClient.cs", """request.Headers.Add("Idempotency-Key", order.Id.ToString());""", ""),
-        2 => Repaired.Edit("PaymentClient.cs", "_ => OrderStatus.Pending", "_ => OrderStatus.Declined"),
+        2 => Repaired.Edit("PaymentClient.cs", "HttpStatusCode.PaymentRequired =>", ">= HttpStatusCode.PaymentRequired =>"),
         3 => Repaired
-            .Edit("Checkout.cs", "// One statement checks", "if (rows == 0)", "if (false)")
-            .Edit("Checkout.cs", "TryReserveAsync(Order order)\n    {", $"TryReserveAsync(Order order) {{ {WrongFixes.ReadModifyWrite} if (!isReserved) return false;"),
+            .Edit("Checkout.cs", "// One statement checks", "return rows > 0;", "return true;")
+            .Edit("Checkout.cs", "db.Orders.Add(order);", $"{WrongFixes.ReadModifyWrite} if (!isReserved) return false; db.Orders.Add(order);"),
         4 => Repaired.Edit("Checkout.cs", "if (!await TryReserveAsync", "await payments.ChargeAsync(order); if (!await TryReserveAsync"),
         5 => Repaired
             .Edit("Checkout.cs", "PaymentClient payments)", "PaymentClient payments, MessageQueue queue)")
-            .Edit("Checkout.cs", "db.Outbox.Add(OutboxMessage.For(OrderPaid.From(order)));", $"{{ await transaction.CommitAsync(); {RightFixes.Publish} return; }}"),
+            .Edit("Checkout.cs", "db.Outbox.Add(OutboxMessage.For(OrderPaid.From(order)));", "{ }")
+            .Edit("Checkout.cs", "await SettleAsync(order, status);", $"if (await SettleAsync(order, status) && status == OrderStatus.Paid) {RightFixes.Publish}"),
         6 => Repaired.Edit("Fulfillment.cs", "db.Inbox.Add(new InboxEntry(order.OrderId));", ""),
-        7 => Repaired.Edit("OrderConsumer.cs", "await OnFailureAsync(queue, message, error);", RightFixes.Abandon),
+        7 => Repaired.Edit("OrderConsumer.cs", "await OnFailureAsync(queue, message, error);", $"{RightFixes.Abandon} return false;"),
         8 => Repaired.WithBroken("Bestsellers.cs"),
         9 => Repaired.WithBroken("ProductCatalog.cs"),
         10 => Repaired.WithBroken("RecommendationsClient.cs"),
         11 => Repaired.WithBroken("OrderEndpoints.cs", "OrderHistory.cs"),
-        _ => Repaired.Edit("OrderConsumer.cs", """message.GetHeader("traceparent")""", "null"),
+        _ => Repaired.Edit("OrderConsumer.cs", """message.GetHeader("traceparent")""", "(string?)null"),
     };
 }

@@ -11,7 +11,9 @@ internal static class RightFixes
     public const string Abandon = "await queue.AbandonAsync(message);";
     public const string Invalidate = """await cache.RemoveAsync($"product:{id}");""";
     public const string StandardHandler = ".AddStandardResilienceHandler();";
+    public const string ShortTimeout = "http.Timeout = TimeSpan.FromMilliseconds(500);";
     public const string Publish = "await queue.PublishAsync(OrderPaid.From(order).ToJson());";
+    public const string DeleteFromOutbox = "await db.Outbox.Where(m => m.Id == message.Id).ExecuteDeleteAsync();";
 
     public static (int Ticket, string Name, Func<Variant> Make)[] All =>
     [
@@ -40,7 +42,7 @@ internal static class RightFixes
                 .ExecuteUpdate(s => s.SetProperty(p => p.Stock, p => p.Stock - order.Quantity)) == 1;
             transaction.Commit();
             """)),
-        (4, "record first, then charge again with a key", () => RecordFirst(WithKey("order.Id.ToString()"), "payments.ChargeAsync")),
+        (4, "record first, charge again with a key, and then reconcile", () => RecordFirst(Broken.WithRepaired("PaymentClient.cs"), "payments.ChargeAsync")),
         (4, "record first, cancel what has no charge, and refund late charges", () => WithCancellation()
             .Edit("PendingOrders.cs", "o.Status == OrderStatus.Pending", "o.Status != OrderStatus.Paid")
             .Edit("PaymentClient.cs", "FindAsync(Order order) =>", """
@@ -58,8 +60,12 @@ internal static class RightFixes
         (6, "an inbox", WithInbox),
         (6, "a unique order ID in the ledger", () => WithLedgerCheck()
             .Edit("PointsEntry.cs", "public sealed class", "[Index(nameof(OrderId), IsUnique = true)] public sealed class")),
-        (7, "backoff and a delivery limit", () => Broken.WithRepaired("OrderConsumer.cs")),
-        (7, "dead-letter rejections at once", () => Broken.Edit("OrderConsumer.cs", Abandon, """
+        (7, "backoff and a delivery limit", () => Broken.WithRepaired("OrderConsumer.cs", "WarehouseClient.cs")),
+        (7, "a hundred deliveries in eight hours", () => WithWarehouseTimeout().Edit("OrderConsumer.cs", Abandon, """
+            if (message.Deliveries >= 100) await queue.DeadLetterAsync(message, error.Message);
+            else await queue.AbandonAsync(message, TimeSpan.FromSeconds(Math.Min(300, Math.Pow(2, message.Deliveries))));
+            """)),
+        (7, "dead-letter rejections at once", () => WithWarehouseTimeout().Edit("OrderConsumer.cs", Abandon, """
             if (error is HttpRequestException { StatusCode: System.Net.HttpStatusCode.UnprocessableEntity } || message.Deliveries > 20)
                 await queue.DeadLetterAsync(message, error.Message);
             else
@@ -67,6 +73,29 @@ internal static class RightFixes
             """)),
         (8, "HybridCache", () => Broken.WithRepaired("Bestsellers.cs")),
         (8, "a lock around the cache", WithCacheLock),
+        (8, "a static field", () => Broken.Edit("Bestsellers.cs", "IMemoryCache cache)", "});", """
+            TimeProvider clock)
+            {
+                static readonly SemaphoreSlim Gate = new(1);
+                static (int[] List, DateTimeOffset Expires) Cached;
+                public async Task<int[]> GetAsync()
+                {
+                    await Gate.WaitAsync();
+                    try
+                    {
+                        await using var db = replica.CreateDbContext();
+                        if (clock.GetUtcNow() >= Cached.Expires)
+                            Cached = (await db.Orders.TopProductIds().ToArrayAsync(), clock.GetUtcNow().AddMinutes(1));
+                        return Cached.List;
+                    }
+                    finally { Gate.Release(); }
+                }
+            """)),
+        (8, "the output cache", () => Broken
+            .Edit("Bestsellers.cs", "TimeSpan.FromMinutes(1)", "TimeSpan.FromTicks(1)")
+            .Edit("Program.cs", "services.AddHybridCache();", "services.AddHybridCache(); services.AddOutputCache();")
+            .Edit("Program.cs", "app.MapCatalog();", "app.UseOutputCache(); app.MapCatalog();")
+            .Edit("CatalogEndpoints.cs", "bestsellers.GetAsync())", "bestsellers.GetAsync()).CacheOutput()")),
         (9, "a version in the key", () => Broken.WithRepaired("ProductCatalog.cs")),
         (9, "one lock for loading and invalidating", () => Broken
             .Edit("ProductCatalog.cs", Invalidate, $"await _gate.WaitAsync(); {Invalidate} _gate.Release();")
@@ -79,13 +108,16 @@ internal static class RightFixes
                 }
                 ValueTask<ProductDetails?> FindUnlockedAsync(
                 """)),
-        (10, "a Polly timeout and a fallback", () => Broken.WithRepaired("RecommendationsClient.cs")),
-        (10, "HttpClient.Timeout, which uses a real timer", () => Broken.WithRepaired("RecommendationsClient.cs")
-            .Edit("RecommendationsClient.cs", ".AddResilienceHandler(", "(500)));", """
-                .ConfigureHttpClient(http => http.Timeout = TimeSpan.FromSeconds(1));
+        (10, "HttpClient.Timeout and a fallback", () => Broken.WithRepaired("RecommendationsClient.cs")),
+        (10, "CancelAfter, which uses a real timer", () => Broken.WithRepaired("RecommendationsClient.cs")
+            .Edit("RecommendationsClient.cs", ShortTimeout, "")
+            .Edit("RecommendationsClient.cs", "return await", "?? [];", """
+                using var timeout = new CancellationTokenSource(300);
+                return await http.GetFromJsonAsync<string[]>(path, timeout.Token) ?? [];
                 """)),
-        (11, "the last order in a cookie", () => Broken.WithRepaired("OrderEndpoints.cs", "OrderHistory.cs")),
-        (11, "the primary for an hour after an order", () => WithStickyPrimary("TimeSpan.FromHours(1)")),
+        (11, "a cookie per order", () => Broken.WithRepaired("OrderEndpoints.cs", "OrderHistory.cs")),
+        (11, "the primary for an hour after an order", () => WithStickyPrimary("MaxAge = TimeSpan.FromHours(1)")),
+        (11, "the same, by the system's clock", () => WithStickyPrimary("Expires = DateTimeOffset.UtcNow.AddHours(1)")),
         (12, "traceparent in a header", () => WithTraceHeader().WithRepaired("OrderConsumer.cs")),
         (12, "a span link", () => WithTraceHeader().Edit("OrderConsumer.cs", "ActivityKind.Consumer);", """
             ActivityKind.Consumer, parentContext: default,
@@ -134,7 +166,7 @@ internal static class RightFixes
         });
         """).Edit("Databases.cs", "UseNpgsql(connection)", "UseNpgsql(connection, npgsql => npgsql.EnableRetryOnFailure())");
 
-    public static Variant RecordFirst(Variant shop, string findOutcome) => shop.WithRepaired("PendingOrders.cs")
+    public static Variant RecordFirst(Variant shop, string findOutcome) => shop.WithRepaired("PendingOrders.cs", "PaymentSetup.cs")
         .Edit("Workers.cs", "<OrderConsumer>();", "<OrderConsumer>().AddHostedService<PendingOrders>();")
         .Edit("Checkout.cs", "order.Status = await", "ToJson());\n        return order;", $$"""
                 db.Orders.Add(order);
@@ -183,6 +215,14 @@ internal static class RightFixes
             if (order.Status == OrderStatus.Paid) db.Outbox.Add(OutboxMessage.For(OrderPaid.From(order)));
             """);
 
+    public static Variant WithRelayInATransaction(string query) => Repaired
+        .Edit("Outbox.cs", "if (await unclaimed.OrderBy(m => m.Id)", $"await using var transaction = await db.Database.BeginTransactionAsync(); if (await {query}")
+        .Edit("Outbox.cs", DeleteFromOutbox, $"{DeleteFromOutbox} await transaction.CommitAsync();");
+
+    public static Variant WithWarehouseTimeout() => Broken.Edit("WarehouseClient.cs", StandardHandler, """
+        .AddStandardResilienceHandler().Services.AddHttpClient<WarehouseClient>(http => http.Timeout = TimeSpan.FromSeconds(35));
+        """);
+
     public static Variant WithInbox() => Broken.WithRepaired("ShopSchema.cs", "Outbox.cs", "Fulfillment.cs", "DuplicateKeys.cs");
 
     public static Variant WithLedgerCheck() => Broken
@@ -190,9 +230,9 @@ internal static class RightFixes
         .Edit("PointsEntry.cs", "new() {", "new() { OrderId = order.OrderId,")
         .Edit("Fulfillment.cs", AwardPoints, $"if (await db.Points.AnyAsync(p => p.OrderId == order.OrderId)) return; {AwardPoints}");
 
-    public static Variant WithStickyPrimary(string duration) => Broken.WithRepaired("OrderEndpoints.cs", "OrderHistory.cs")
-        .Edit("OrderEndpoints.cs", "HttpOnly = true", $"MaxAge = {duration}")
-        .Edit("OrderHistory.cs", "var orders =", "(primary, customer);", "return await ListAsync(lastOrder is null ? replica : primary, customer);");
+    public static Variant WithStickyPrimary(string expiry) => Broken.WithRepaired("OrderEndpoints.cs", "OrderHistory.cs")
+        .Edit("OrderEndpoints.cs", "MaxAge = TimeSpan.FromHours(12)", expiry)
+        .Edit("OrderHistory.cs", "var orders =", "(primary, customer);", "return await ListAsync(recentOrderIds is [] ? replica : primary, customer);");
 
     private static Variant WithInboxAndOutboxTables() =>
         Broken.WithRepaired("ShopSchema.cs", "Outbox.cs").Add("[PrimaryKey(\"OrderId\")] public record InboxEntry(Guid OrderId);");

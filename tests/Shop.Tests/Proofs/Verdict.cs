@@ -52,6 +52,21 @@ internal sealed record Verdict(Outcome Outcome, string Message)
         }
     }
 
+    /// <summary>Runs a scenario that isn't one of the incidents.</summary>
+    public static async Task RunAsync(ShopBuild build, Action<World> scenario)
+    {
+        var usual = ShopBuild.Current;
+        ShopBuild.Current = build;
+        try
+        {
+            await Scenario.Run(scenario);
+        }
+        finally
+        {
+            ShopBuild.Current = usual;
+        }
+    }
+
     public void Is(Outcome expected, string containing = "") => Assert.True(
         Outcome == expected && Message.Contains(containing),
         $"Expected: {expected} {containing}\nActual: {Outcome} {Message}");

@@ -13,6 +13,8 @@ internal static class WrongFixes
         await db.SaveChangesAsync();
         """;
 
+    private const string IsDuplicate = "error.IsDuplicateKey<InboxEntry>(db)";
+
     public static (int Ticket, string Name, string Failure, Func<Variant> Make)[] All =>
     [
         (1, "a new key per attempt", "charged 2 times", () => Broken
@@ -39,6 +41,11 @@ internal static class WrongFixes
             WithOtherResponses("(int)response.StatusCode < 500 ? OrderStatus.Declined : OrderStatus.Pending")),
         (2, "nothing is a decline", "didn't get a 402", () =>
             Broken.Edit("PaymentClient.cs", "OrderStatus.Declined", "OrderStatus.Pending")),
+        (2, "a timeout is a decline", "it was charged", () => Repaired.Edit("PaymentClient.cs", "catch (Exception error) when (", """
+            catch (Polly.Timeout.TimeoutRejectedException) { return OrderStatus.Declined; } catch (Exception error) when (
+            """)),
+        (2, "every 4xx but 429 is a decline", "it was charged", () =>
+            WithOtherResponses("(int)response.StatusCode is < 500 and not 429 ? OrderStatus.Declined : OrderStatus.Pending")),
         (3, "an in-process lock", "sold 3", () => WithReservation($"await Gate.One.WaitAsync(); {ReadModifyWrite} Gate.One.Release();")
             .Add("static class Gate { public static readonly SemaphoreSlim One = new(1); }")),
         (3, "a transaction", "sold 3", WithTransaction),
@@ -48,7 +55,11 @@ internal static class WrongFixes
             """)),
         (3, "a concurrency token after the charge", "charged for 3", () => Broken
             .Edit("Product.cs", "public int Stock", "[System.ComponentModel.DataAnnotations.ConcurrencyCheck] public int Stock")),
-        (3, "never release a reservation", "Nothing was sold", () => Repaired.Edit("Checkout.cs", "await ReleaseStockAsync(order);", "{ }")),
+        (3, "never release a reservation", "its stock is 0", () => Repaired.Edit("Checkout.cs", "await ReleaseStockAsync(order);", "{ }")),
+        (3, "release by writing a stock that was read earlier", "its stock is 3", () => Repaired
+            .Edit("Checkout.cs", "await ReleaseStockAsync(order);", "(await db.Products.SingleAsync(p => p.Id == 1)).Stock = _stock + 1;")
+            .Edit("Checkout.cs", "var status =", "_stock = (await db.Products.SingleAsync(p => p.Id == 1)).Stock; var status =")
+            .Edit("Checkout.cs", "/// <summary>Takes", "int _stock;\n/// <summary>Takes")),
         (4, "refund in a catch block", "no record of her order", () => Broken
             .Edit("PaymentClient.cs", "/// <summary>Charges", """
                 public Task RefundAsync(Order order) => http.PostAsync($"charges/{order.Id}/refund", null);
@@ -63,8 +74,13 @@ internal static class WrongFixes
         (4, "cancel whatever is pending", "status is Declined", () => RecordFirst(Broken, "Give.UpAsync")
             .Add("static class Give { public static async Task<OrderStatus> UpAsync(Order order) => OrderStatus.Declined; }")),
         (4, "cancel what has no charge yet", "status is Declined", WithCancellation),
-        (4, "finish without checking the status", "The stock should be", () =>
+        (4, "finish without checking the status", "its stock is 101", () =>
             Repaired.Edit("Checkout.cs", " && o.Status == OrderStatus.Pending", "")),
+        (4, "give up after ten minutes", "status is Declined", () => Repaired.Edit("PaymentClient.cs", "if (age < RetryWindow)", """
+            if (age > TimeSpan.FromMinutes(10)) return OrderStatus.Declined; if (age < RetryWindow)
+            """)),
+        (4, "retry for as long as it takes", "had forgotten", () => Repaired.Edit("PaymentClient.cs", "FromHours(12)", "FromDays(99)")),
+        (4, "no limit on the body", "set it after that", () => Repaired.WithBroken("PaymentSetup.cs")),
         (5, "publish before saving", "no paid order", () => Broken
             .Edit("Checkout.cs", Publish, "{ }")
             .Edit("Checkout.cs", "db.Orders.Add(order);", $"if (order.Status == OrderStatus.Paid) {Publish} db.Orders.Add(order);")),
@@ -83,13 +99,29 @@ internal static class WrongFixes
             try { await db.SaveChangesAsync(); } catch (DbUpdateException) { return; }
             {{AwardPoints}}
             """)),
-        (6, "let the duplicate key throw", "keeps coming back", () => WithInbox().Edit("Fulfillment.cs", "error.IsDuplicateKey()", "false")),
+        (6, "let the duplicate key throw", "keeps coming back", () => WithInbox().Edit("Fulfillment.cs", IsDuplicate, "false")),
+        (6, "every failed save is a duplicate", "She has 0", () => WithInbox().Edit("Fulfillment.cs", IsDuplicate, "true")),
+        (6, "one context for all messages", "Zoe spent 15 EUR", () => WithInbox()
+            .Edit("Program.cs", "AddScoped<Fulfillment>()", """
+                AddSingleton(root => new Fulfillment(
+                    root.GetRequiredService<IDbContextFactory<ShopDb>>().CreateDbContext(), root.GetRequiredService<WarehouseClient>()))
+                """)
+            .Edit("Fulfillment.cs", "db.Inbox.Add(new InboxEntry(order.OrderId));", """
+                if (await db.Inbox.AnyAsync(entry => entry.OrderId == order.OrderId)) return;
+                if (db.Inbox.Local.FindEntry(order.OrderId) is not null) { await db.SaveChangesAsync(); return; }
+                db.Inbox.Add(new InboxEntry(order.OrderId));
+                """)),
         (7, "drop what fails", "can't find it", () => Broken.Edit("OrderConsumer.cs", Abandon, "await queue.CompleteAsync(message);")),
         (7, "back off forever", "can't find it", () =>
             Broken.Edit("OrderConsumer.cs", Abandon, "await queue.AbandonAsync(message, TimeSpan.FromMinutes(30));")),
-        (7, "five deliveries without backoff", "never shipped", () => Broken.Edit("OrderConsumer.cs", Abandon, $"""
+        (7, "five deliveries without backoff", "never shipped", () => WithWarehouseTimeout().Edit("OrderConsumer.cs", Abandon, $"""
             if (message.Deliveries >= 5) await queue.DeadLetterAsync(message, error.Message); else {Abandon}
             """)),
+        (7, "no limit on the body", "set it after that", () => Repaired.WithBroken("WarehouseClient.cs")),
+        (7, "every 4xx is permanent", "never shipped", () =>
+            Repaired.Edit("OrderConsumer.cs", "HttpStatusCode.UnprocessableEntity", "< HttpStatusCode.InternalServerError")),
+        (8, "cache the task", "still down", () => Broken
+            .Edit("Bestsellers.cs", "cache.GetOrCreateAsync(\"bestsellers\", async entry", "cache.GetOrCreate(\"bestsellers\", async entry")),
         (8, "remove the cache", "10 times", () => Broken.Edit("Bestsellers.cs", "TimeSpan.FromMinutes(1)", "TimeSpan.FromTicks(1)")),
         (8, "a sliding expiration", "still doesn't show it", () =>
             WithCacheLock().Edit("Bestsellers.cs", "AbsoluteExpirationRelativeToNow", "SlidingExpiration")),
@@ -102,6 +134,18 @@ internal static class WrongFixes
         (9, "write the new price to the cache", "20 EUR", () => Broken.Edit("ProductCatalog.cs", Invalidate, """
             await cache.SetAsync($"product:{id}", await LoadAsync(id, default), OneMinute);
             """)),
+        (9, "a sliding expiration", "20 EUR", () => Broken.WithRepaired("ProductCatalog.cs")
+            .Edit("ProductCatalog.cs", "HybridCache cache", "Microsoft.Extensions.Caching.Memory.IMemoryCache cache")
+            .Edit("ProductCatalog.cs", "cache.GetOrCreateAsync(", "cancellationToken);", """
+                new(Microsoft.Extensions.Caching.Memory.CacheExtensions.GetOrCreateAsync(cache, KeyOf(id), entry =>
+                {
+                    entry.SlidingExpiration = TimeSpan.FromMinutes(1);
+                    return LoadAsync(id, cancellationToken).AsTask();
+                }));
+                """)),
+        (9, "load from the replica", "20 EUR", () => Broken.WithRepaired("ProductCatalog.cs")
+            .Edit("ProductCatalog.cs", "HybridCache cache", "HybridCache cache, IDbContextFactory<ReplicaDb> replica")
+            .Edit("ProductCatalog.cs", "databases.CreateDbContextAsync(cancellationToken)", "replica.CreateDbContextAsync()")),
         (9, "remove by tag", "20 EUR", () => Broken
             .Edit("ProductCatalog.cs", "OneMinute, cancellationToken:", "OneMinute, [\"prices\"], cancellationToken:")
             .Edit("ProductCatalog.cs", Invalidate, "await cache.RemoveByTagAsync(\"prices\");")),
@@ -113,11 +157,20 @@ internal static class WrongFixes
         (10, "catch only HttpRequestException", "can't see", () => Broken.WithRepaired("RecommendationsClient.cs")
             .Edit("RecommendationsClient.cs", "catch (Exception", "catch (HttpRequestException")),
         (10, "a timeout that healthy calls miss", "recommends nothing", () => Broken.WithRepaired("RecommendationsClient.cs")
-            .Edit("RecommendationsClient.cs", "FromMilliseconds(500)", "FromMilliseconds(100)")),
+            .Edit("RecommendationsClient.cs", "FromMilliseconds(500)", "FromMilliseconds(250)")),
+        (10, "a timeout in a resilience handler", "end at the headers", () => Broken.WithRepaired("RecommendationsClient.cs")
+            .Edit("RecommendationsClient.cs", ShortTimeout, "});", """
+                }).AddResilienceHandler("optional", p => Polly.TimeoutResiliencePipelineBuilderExtensions.AddTimeout(p, TimeSpan.FromSeconds(1)));
+                """)),
         (11, "always read the primary", "queried the primary", () => Broken.Edit("OrderHistory.cs", "ReplicaDb", "ShopDb")),
-        (11, "the primary for five seconds after an order", "doesn't show that", () => WithStickyPrimary("TimeSpan.FromSeconds(5)")),
+        (11, "the primary for five seconds after an order", "doesn't show that", () => WithStickyPrimary("MaxAge = TimeSpan.FromSeconds(5)")),
+        (11, "one cookie for the last order", "doesn't show that", () => Repaired
+            .Edit("OrderEndpoints.cs", """$"{CookiePrefix}{order.Id}", "1",""", """ "last", $"{order.Id}",""")
+            .Edit("OrderEndpoints.cs", "RecentOrders(http)", """http.Cookies["last"] is { } id ? [id] : []""")),
         (11, "the primary if the list is empty", "doesn't show that", () => Broken.WithRepaired("OrderEndpoints.cs", "OrderHistory.cs")
             .Edit("OrderHistory.cs", "return hasCaughtUp", "return orders.Count > 0")),
+        (12, "a parent that isn't marked as remote", "Bob's order is in a different trace", () =>
+            Repaired.Edit("OrderConsumer.cs", "ActivityKind.Consumer, parent)", "ActivityKind.Consumer, header)")),
         (12, "capture the trace in the relay", "different trace", () =>
             Repaired.Edit("Outbox.cs", "= message.TraceParent", "= Activity.Current?.Id")),
     ];

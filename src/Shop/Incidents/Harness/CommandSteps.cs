@@ -69,7 +69,8 @@ internal sealed class CommandSteps(World world, Server server) : DbCommandInterc
 
     public override void CommandFailed(DbCommand command, CommandErrorEventData eventData)
     {
-        if (!server.HasCrashed)
+        world.Database.AfterError(eventData.Exception);
+        if (!server.HasCrashed && eventData.Exception is not DatabaseException)
             world.Story.Record(StepOf(command.Connection), Story.FirstLineOf(eventData.Exception));
     }
 

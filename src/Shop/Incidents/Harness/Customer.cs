@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
+using System.Text.Json.Serialization;
 using Microsoft.Net.Http.Headers;
 
 namespace Incidents.Harness;
@@ -13,6 +14,9 @@ internal sealed record Purchase(Guid OrderId, string Customer, string Card)
     public int Quantity { get; init; } = 1;
 
     public string Address { get; init; } = "1 High Street";
+
+    [JsonIgnore]
+    public int Euros => Quantity * ProductId switch { 1 => 20, 2 => 12, _ => 15 };
 }
 
 /// <summary>The shop's response. The status is 0 if the server crashed first.</summary>
@@ -39,14 +43,31 @@ internal sealed class Customer(World world, string name)
     /// <summary>The trace that this browser's requests belong to.</summary>
     public ActivityTraceId Trace { get; } = ActivityTraceId.CreateRandom();
 
+    public bool IsSampled { get; set; } = true;
+
     private DateTimeOffset Now => world.Scheduler.Clock.GetUtcNow();
 
     public Purchase NewPurchase() => new(new($"00000000-0000-0000-0000-{++world.OrdersPlaced:D12}"), name, $"card-{name}");
 
     public Response Buy(Purchase purchase, Server? server = null) => Await(StartBuying(purchase, server));
 
-    public Task<Response> StartBuying(Purchase purchase, Server? server = null) =>
-        Start(HttpMethod.Post, "/orders", purchase, server);
+    public Task<Response> StartBuying(Purchase purchase, Server? server = null)
+    {
+        if (!world.Purchases.Contains(purchase))
+            world.Purchases.Add(purchase);
+        return Start(HttpMethod.Post, "/orders", purchase, server);
+    }
+
+    /// <summary>Orders, and returns null if there is no response within 40 seconds.</summary>
+    public Response? TryBuy(Purchase purchase)
+    {
+        var response = StartBuying(purchase);
+        world.Scheduler.RunFor(TimeSpan.FromSeconds(40), until: () => response.IsCompleted);
+        if (response.IsCompleted)
+            return response.GetAwaiter().GetResult();
+        Note($"{name} stops waiting.");
+        return null;
+    }
 
     public Response Get(string path, Server? server = null) => Await(Start(HttpMethod.Get, path, server: server));
 
@@ -64,7 +85,7 @@ internal sealed class Customer(World world, string name)
         var timeout = limit ?? BrowserTimeout;
         world.Scheduler.RunFor(timeout, until: () => response.IsCompleted);
 
-        // HttpClient.Timeout, CancelAfter and EF Core's retries use real timers, and they can be valid fixes.
+        // CancelAfter and EF Core's retries use real timers, and they can be valid fixes.
         if (!response.IsCompleted)
         {
             Task.WaitAny(response, Task.Delay(limit ?? RealTimerAllowance));
@@ -79,7 +100,7 @@ internal sealed class Customer(World world, string name)
     {
         using var request = new HttpRequestMessage(method, path);
         request.Content = body as HttpContent ?? (body is null ? null : JsonContent.Create(body));
-        request.Headers.Add("traceparent", $"00-{Trace}-{ActivitySpanId.CreateRandom()}-01");
+        request.Headers.Add("traceparent", $"00-{Trace}-{ActivitySpanId.CreateRandom()}-{(IsSampled ? "01" : "00")}");
         var cookies = _cookies.Where(cookie => !(cookie.Value.Expires <= Now)).Select(c => $"{c.Key}={c.Value.Value}");
         request.Headers.TryAddWithoutValidation("Cookie", string.Join("; ", cookies));
 
@@ -95,12 +116,18 @@ internal sealed class Customer(World world, string name)
     {
         var cookies = received.Headers.TryGetValues("Set-Cookie", out var headers) ? headers.ToList() : [];
         foreach (var cookie in SetCookieHeaderValue.ParseList(cookies))
-            _cookies[cookie.Name.ToString()] = (cookie.Value.ToString(), Now + cookie.MaxAge ?? cookie.Expires);
+            _cookies[cookie.Name.ToString()] = (cookie.Value.ToString(), Now + cookie.MaxAge ?? OnFakeClock(cookie.Expires));
 
         var type = received.Content.Headers.ContentType?.MediaType;
         var isJson = type?.EndsWith("json", StringComparison.Ordinal) == true;
         return new((int)received.StatusCode, isJson ? await received.Content.ReadFromJsonAsync<JsonNode>() : null, type);
     }
+
+    // The shop may have counted from the real date, which is years away from the fake one.
+    private DateTimeOffset? OnFakeClock(DateTimeOffset? expires) =>
+        (expires - DateTimeOffset.UtcNow)?.Duration() < (expires - Now)?.Duration()
+            ? Now + (expires - DateTimeOffset.UtcNow)
+            : expires;
 
     private void Note(string text)
     {

@@ -25,13 +25,15 @@ internal static class Facts
 
     public static int PointsOf(this World world, string customer) => (int)world.Inspect($"/customers/{customer}/points")!;
 
-    public static int Stock(this World world) => (int)world.Inspect("/admin/products")![0]!["stock"]!;
+    public static int Stock(this World world, int productId = 1) =>
+        (int)world.Inspect("/admin/products")![productId - 1]!["stock"]!;
 
     public static void SetStock(this World world, int stock)
     {
         var inspector = world.Customer(Steps.Inspector);
         var response = inspector.Await(inspector.Start(HttpMethod.Put, "/admin/products/1/stock", new { stock }));
         world.Require(response.Status == 204, $"Setting the stock failed with {response}.");
+        world.InitialStock = stock;
         world.Story.Note($"The shop has {stock} copies of Dune.");
     }
 

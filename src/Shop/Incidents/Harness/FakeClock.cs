@@ -6,9 +6,21 @@ namespace Incidents.Harness;
 /// </summary>
 internal sealed class FakeClock : TimeProvider
 {
+    // Static fields outlive a scenario, so time mustn't go back for the next one. The first is far from the real date.
+    private static FakeClock? Latest;
+
     private readonly Lock _lock = new();
     private readonly List<FakeTimer> _timers = [];
-    private long _ticks = new DateTime(2026, 11, 27, 9, 0, 0, DateTimeKind.Utc).Ticks;
+    private long _ticks;
+
+    public FakeClock()
+    {
+        var earliest = Latest?.GetUtcNow() ?? new DateTimeOffset(2010, 1, 1, 0, 0, 0, TimeSpan.Zero);
+        _ticks = (earliest.UtcTicks / TimeSpan.TicksPerHour + 2) * TimeSpan.TicksPerHour;
+        (Start, Latest) = (GetUtcNow(), this);
+    }
+
+    public DateTimeOffset Start { get; }
 
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
 

@@ -3,7 +3,7 @@ using System.Data.Common;
 
 namespace Incidents.Harness;
 
-/// <summary>An empty database for one scenario, with a replica that lags only if the scenario says so.</summary>
+/// <summary>An empty database for one scenario, with a replica that lags unless the scenario says otherwise.</summary>
 internal interface ITestDatabase : IDisposable
 {
     string Name { get; }
@@ -17,6 +17,9 @@ internal interface ITestDatabase : IDisposable
 
     /// <summary>Handwritten SQL that ran here but that PostgreSQL would reject, if there was any.</summary>
     string? UnportableSql => null;
+
+    /// <summary>Why a test that failed here might pass on PostgreSQL, if there's a reason to think so.</summary>
+    string? Obstacle => null;
 
     bool IsReplica(DbConnection connection);
 
@@ -39,4 +42,8 @@ internal interface ITestDatabase : IDisposable
     }
 
     Task BeforeCommandAsync(DbCommand command, Sql sql) => Task.CompletedTask;
+
+    void AfterError(Exception error)
+    {
+    }
 }

@@ -11,27 +11,13 @@ internal enum Service
     Recommendations,
 }
 
-/// <summary>What goes wrong with a call. The service may do its work even so.</summary>
-internal sealed record Fault(bool DoesTheWork, int? Status = null, TimeSpan Delay = default, bool Resets = false)
-{
-    public static readonly Fault LosesTheResponse = new(DoesTheWork: true, Resets: true);
-    public static readonly Fault NeverResponds = new(DoesTheWork: true, Delay: Timeout.InfiniteTimeSpan);
-    public static readonly Fault RefusesConnections = new(DoesTheWork: false, Resets: true);
-
-    public static Fault FailsAfterTheWork(int status) => new(DoesTheWork: true, status);
-
-    public static Fault Fails(int status) => new(DoesTheWork: false, status);
-
-    public static Fault Takes(TimeSpan delay) => new(DoesTheWork: true, Delay: delay);
-}
-
 /// <summary>The network between the shop and the stand-ins for other services.</summary>
 internal sealed class Network(World world)
 {
     private readonly Dictionary<Service, Func<string, Fault?>> _faults = [];
     private readonly List<string> _keys = [];
 
-    public OutsideServices Outside { get; } = new();
+    public OutsideServices Outside { get; } = new(world.Scheduler.Clock);
 
     /// <summary>For each call: its URL, and the traces that it belongs to or links to.</summary>
     public List<(Uri Url, ActivityTraceId[] Traces)> Calls { get; } = [];
@@ -45,6 +31,8 @@ internal sealed class Network(World world)
         _faults.Remove(service);
         world.Story.Note($"{service} is healthy again.");
     }
+
+    public void HealAll() => _faults.Keys.ToList().ForEach(Heal);
 
     public HttpMessageHandler HandlerFor(Server server) => new Handler(this, server);
 
@@ -72,10 +60,14 @@ internal sealed class Network(World world)
         var fault = _faults.GetValueOrDefault(service)?.Invoke(body) ?? Fault.Takes(TimeSpan.Zero);
         var reply = fault.DoesTheWork ? Outside.Handle(request, body) : null;
         world.Story.Record(step, Describe(reply, fault));
+        if (reply == OutsideServices.ReusedKey)
+            world.Story.AddClue("The provider refused a repeated key, because the request's body had changed.");
 
         await Task.Delay(fault.Delay, world.Scheduler.Clock, token);
         if (fault.Resets)
             throw new HttpRequestException("The connection was reset.");
+        if (fault.Stalls)
+            return new((HttpStatusCode)reply!.Status) { Content = new StalledBody(world, server) };
         return fault.Status is { } status ? new((HttpStatusCode)status) : reply!.ToResponse();
     }
 
@@ -84,7 +76,9 @@ internal sealed class Network(World world)
         (null, { Resets: true }) => "the connection is refused",
         (null, _) => $"it responds {fault.Status}",
         (_, { Resets: true }) => $"it {reply.Summary}, but its response is lost",
+        (_, { Status: 409 }) => $"it is still busy with this key, so it responds 409, and then {reply.Summary}",
         (_, { Status: { } status }) => $"it {reply.Summary}, but a gateway responds {status}",
+        (_, { Stalls: true }) => $"it {reply.Summary} and sends the headers, but the body never arrives",
         _ when fault == Fault.NeverResponds => $"it {reply.Summary}, but its response never arrives",
         _ when fault.Delay > TimeSpan.Zero => $"it {reply.Summary} after {fault.Delay.TotalSeconds} s",
         _ => $"it {reply.Summary} ({reply.Status})",

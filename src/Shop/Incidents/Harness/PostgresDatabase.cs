@@ -29,12 +29,11 @@ internal sealed class PostgresDatabase : ITestDatabase
 
     public void SyncReplica()
     {
-        using var standby = Open(Replica);
         var position = Query(_monitor, "SELECT pg_current_wal_lsn()::text");
-        Query(standby, "SELECT pg_wal_replay_resume()");
-        WaitUntil(standby, $"SELECT pg_last_wal_replay_lsn() >= '{position}'");
-        Query(standby, "SELECT pg_wal_replay_pause()");
-        WaitUntil(standby, "SELECT pg_get_wal_replay_pause_state() = 'paused'");
+        WaitForStandby("SELECT true FROM pg_wal_replay_resume()");
+        WaitForStandby($"SELECT pg_last_wal_replay_lsn() >= '{position}'");
+        WaitForStandby("SELECT true FROM pg_wal_replay_pause()");
+        WaitForStandby("SELECT pg_get_wal_replay_pause_state() = 'paused'");
     }
 
     public void Watch(DbConnection connection) => _connections.TryAdd((NpgsqlConnection)connection, true);
@@ -78,8 +77,19 @@ internal sealed class PostgresDatabase : ITestDatabase
         return connection;
     }
 
-    private static void WaitUntil(NpgsqlConnection connection, string condition) =>
-        SpinWait.SpinUntil(() => Query(connection, condition) is true);
+    // A standby that is catching up cancels the queries that are in its way.
+    private void WaitForStandby(string condition) => SpinWait.SpinUntil(() =>
+    {
+        try
+        {
+            using var standby = Open(Replica);
+            return Query(standby, condition) is true;
+        }
+        catch (PostgresException error) when (error.IsTransient)
+        {
+            return false;
+        }
+    });
 
     private static object? Query(NpgsqlConnection connection, string sql)
     {

@@ -3,18 +3,26 @@ namespace Incidents.Harness;
 /// <summary>Runs a test's scenario. It gets a thread of its own, because it waits for the pool to be idle.</summary>
 internal static class Scenario
 {
+    private const string Undecided = "NOT SOLVED YET: SQLite can't tell whether this fix is right.";
     private const string TryPostgres = "Run it on PostgreSQL to find out: dotnet test -e Database=Postgres";
 
-    public static Task Run(Action<World> scenario, bool hasSeparateReplica = false) => RunAll(
+    /// <param name="hasSeparateReplica">Whether the replica lags, as it does in most incidents.</param>
+    public static Task Run(Action<World> scenario, bool hasSeparateReplica = true) => RunAll(
         () => RunOnce(scenario, trapAt: 0, hasSeparateReplica).Doubt);
 
-    /// <summary>Sets off the scenario's crash or pause at the first step, then at the second, until none is left.</summary>
+    /// <summary>Runs the scenario once with each fault.</summary>
+    public static Task ForEach(Fault[] faults, Action<World, Fault> scenario) => RunAll(() => faults
+        .Select(fault => RunOnce(world => scenario(world, fault), trapAt: 0, hasSeparateReplica: true).Doubt)
+        .ToList()
+        .Find(doubt => doubt is not null));
+
+    /// <summary>Sets off the scenario's mishap at the first step, then at the second, until none is left.</summary>
     public static Task ForEachStep(Action<World> scenario) => RunAll(() =>
     {
         string? firstDoubt = null;
         for (var trapAt = 1; ; trapAt++)
         {
-            var (wasTrapped, doubt) = RunOnce(scenario, trapAt, hasSeparateReplica: false);
+            var (wasTrapped, doubt) = RunOnce(scenario, trapAt, hasSeparateReplica: true);
             firstDoubt ??= doubt;
             Assert.True(wasTrapped || trapAt > 1, "The shop took no step that the test could interrupt.");
             if (!wasTrapped)
@@ -36,17 +44,24 @@ internal static class Scenario
             Assert.Fail(failure.Message);
         }
 
-        Assert.SkipWhen(doubt is not null, $"NOT SOLVED YET: SQLite can't tell whether this fix is right. {doubt} {TryPostgres}");
+        Assert.SkipWhen(doubt is not null, $"{Undecided} {doubt} {TryPostgres}");
     }
 
     private static (bool WasTrapped, string? Doubt) RunOnce(Action<World> scenario, int trapAt, bool hasSeparateReplica)
     {
         using var world = new World(trapAt, hasSeparateReplica);
-        scenario(world);
-        var hadRace = world.Steps.Trapped is { Server.HasCrashed: false };
+        try
+        {
+            scenario(world);
+        }
+        catch (Xunit.Sdk.FailException failure) when (world.Database.Obstacle is { } obstacle)
+        {
+            Assert.Skip($"{Undecided} {obstacle} {TryPostgres}{Environment.NewLine}{Environment.NewLine}{failure.Message}");
+        }
+
         var doubt = world.Database.UnportableSql is { } sql
             ? $"PostgreSQL needs quoted names, and ON CONFLICT instead of INSERT OR, so it may reject: {sql}"
-            : hadRace ? world.Database.IsolationDoubt : null;
+            : world.Steps.WasPaused ? world.Database.IsolationDoubt : null;
         return (world.Steps.Trapped is not null, doubt);
     }
 }

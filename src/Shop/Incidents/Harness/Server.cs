@@ -3,12 +3,10 @@ using Microsoft.AspNetCore.Hosting;
 using Microsoft.AspNetCore.Mvc.Testing;
 using Microsoft.AspNetCore.TestHost;
 using Microsoft.EntityFrameworkCore;
-using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Hosting;
 using Microsoft.Extensions.Http;
 using Microsoft.Extensions.Http.Resilience;
-using Microsoft.Extensions.Internal;
 using Microsoft.Extensions.Logging;
 
 namespace Incidents.Harness;
@@ -65,6 +63,10 @@ internal sealed class Server : IAsyncDisposable
             _ = _world.Scheduler.Start(worker.GetType().Name, () => worker.StartAsync(CancellationToken.None));
     }
 
+    /// <summary>Asks the workers to stop, as a deployment does. The task ends when they have.</summary>
+    public Task StopWorkers() =>
+        _world.Scheduler.Start("", () => Task.WhenAll(_workers.Select(worker => worker.StopAsync(CancellationToken.None))));
+
     /// <summary>Crashes the server and stops its workers, from the test's thread.</summary>
     public void Kill()
     {
@@ -95,10 +97,11 @@ internal sealed class Server : IAsyncDisposable
             var clock = _world.Scheduler.Clock;
             services.AddSingleton<TimeProvider>(clock);
             services.AddSingleton<IHostLifetime, NoSignals>();
-            services.Configure<MemoryCacheOptions>(options => options.Clock = new CacheClock(clock));
+            CacheClocks.Install(services, clock);
             services.PostConfigureAll<HttpStandardResilienceOptions>(options => options.Retry.Randomizer = () => 0.5);
             services.PostConfigureAll<HttpClientFactoryOptions>(options => options.HttpMessageHandlerBuilderActions
                 .Add(builder => builder.PrimaryHandler = _world.Network.HandlerFor(this)));
+            services.PostConfigureAll<HttpClientFactoryOptions>(options => ClientTimeout.Install(options, clock));
             InterceptDatabases(services);
             TakeWorkers(services);
         });
@@ -138,11 +141,5 @@ internal sealed class Server : IAsyncDisposable
         public Task WaitForStartAsync(CancellationToken cancellationToken) => Task.CompletedTask;
 
         public Task StopAsync(CancellationToken cancellationToken) => Task.CompletedTask;
-    }
-
-    // MemoryCache, and so HybridCache, doesn't use TimeProvider for expiry.
-    private sealed class CacheClock(TimeProvider clock) : ISystemClock
-    {
-        public DateTimeOffset UtcNow => clock.GetUtcNow();
     }
 }

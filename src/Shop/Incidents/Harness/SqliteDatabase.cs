@@ -17,6 +17,7 @@ internal sealed class SqliteDatabase : ITestDatabase
     private readonly Dictionary<DbConnection, Transaction> _transactions = [];
     private readonly Queue<TaskCompletionSource> _waitingWriters = [];
     private DbConnection? _writer;
+    private string? _syntaxError;
 
     public SqliteDatabase(bool hasSeparateReplica)
     {
@@ -33,6 +34,11 @@ internal sealed class SqliteDatabase : ITestDatabase
     public string? IsolationDoubt { get; private set; }
 
     public string? UnportableSql { get; private set; }
+
+    public string? Obstacle => _syntaxError ?? (IsLocked && _waitingWriters.Count > 0
+        ? "A write is waiting for one of your transactions to end. SQLite has one lock for all tables, and the queue "
+            + "is one of them, so a transaction that publishes a message waits for itself."
+        : null);
 
     private bool IsLocked => _writer is not null && IsInTransaction(_writer);
 
@@ -79,6 +85,12 @@ internal sealed class SqliteDatabase : ITestDatabase
             UnportableSql ??= command.CommandText;
         while (TryAdmit(command.Connection!, sql) is { } lockReleased)
             await lockReleased.Task;
+    }
+
+    public void AfterError(Exception error)
+    {
+        if (error is SqliteException && error.Message.Contains("syntax error"))
+            _syntaxError ??= "SQLite rejected some of your SQL. It has no FOR UPDATE or SKIP LOCKED, for example.";
     }
 
     public bool WakeWaitingWriter()

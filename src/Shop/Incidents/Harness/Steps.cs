@@ -1,3 +1,5 @@
+using System.Data.Common;
+
 namespace Incidents.Harness;
 
 internal enum StepKind
@@ -14,20 +16,35 @@ internal enum StepKind
 /// <summary>One query, commit or HTTP call of the shop's.</summary>
 /// <param name="Actor">The customer whose request it's for, or the worker's class name.</param>
 /// <param name="Text">What it does, such as "read Products".</param>
-internal sealed record Step(string Actor, Server Server, StepKind Kind, string Text)
+internal sealed record Step(string Actor, Server Server, StepKind Kind, string Text, DateTimeOffset Time)
 {
     public bool IsByWorker => Server.WorkerNames.Contains(Actor);
 
     public bool IsRead => Kind is StepKind.Read or StepKind.ReplicaRead;
+
+    /// <summary>Whether it changes anything. Stopping before a read is the same as before the next change.</summary>
+    public bool IsChange => Kind is StepKind.Write or StepKind.Call;
 
     public string Who => IsByWorker ? $"{Actor} on {Server.Name}"
         : Server.Name == "A" ? $"{Actor}'s request"
         : $"{Actor}'s request on {Server.Name}";
 }
 
+/// <summary>What a test can do to one step.</summary>
+public enum Mishap
+{
+    Crash,
+    Pause,
+
+    /// <summary>A query or commit fails once, and the server lives on.</summary>
+    DatabaseError,
+}
+
 internal sealed class ServerCrashedException() : Exception("This server has crashed.");
 
-/// <summary>The gate that all of the shop's I/O passes through, where a test can crash or pause it.</summary>
+internal sealed class DatabaseException() : DbException("The database failed to run the command.");
+
+/// <summary>The gate that all of the shop's I/O passes through, where a test can crash, pause or fail it.</summary>
 /// <param name="trapAt">Which of the matching steps sets off the trap, counting from 1.</param>
 internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
 {
@@ -39,12 +56,14 @@ internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
     private readonly Lock _lock = new();
     private readonly List<Step> _all = [];
     private readonly TaskCompletionSource _resumed = new(TaskCreationOptions.RunContinuationsAsynchronously);
-    private (Func<Step, bool> Matches, bool Crashes)? _trap;
+    private (Func<Step, bool> Matches, Mishap Mishap)? _trap;
     private int _matched;
     private (int Turn, int Steps) _current;
 
     /// <summary>The step at which the trap went off, if it has.</summary>
     public Step? Trapped { get; private set; }
+
+    public bool WasPaused { get; private set; }
 
     public IReadOnlyList<Step> All => _all;
 
@@ -53,14 +72,16 @@ internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
     /// <summary>Who ran too many steps without waiting for anything, if anyone did.</summary>
     public string? Runaway { get; private set; }
 
-    public void CrashBefore(Func<Step, bool> matches) => _trap = (matches, Crashes: true);
+    public void Inject(Mishap mishap, Func<Step, bool> matches) => _trap = mishap == Mishap.DatabaseError
+        ? (step => step.Kind is not (StepKind.Call or StepKind.AfterRead) && matches(step), mishap)
+        : (matches, mishap);
 
-    public void PauseBefore(Func<Step, bool> matches) => _trap = (matches, Crashes: false);
+    public void PauseBefore(Func<Step, bool> matches) => Inject(Mishap.Pause, matches);
 
     public void Resume()
     {
         _trap = null;
-        if (Trapped is { Server.HasCrashed: false } && !_resumed.Task.IsCompleted)
+        if (WasPaused && Trapped is { Server.HasCrashed: false } && !_resumed.Task.IsCompleted)
             story.Note($"{Trapped.Who} continues.");
         _ = scheduler.Start(Trapped?.Actor ?? "", () => Task.FromResult(_resumed.TrySetResult()));
     }
@@ -71,7 +92,7 @@ internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
         if (!server.HasStarted || scheduler.Actor == Inspector)
             return null;
 
-        var step = new Step(scheduler.Actor, server, kind, text);
+        var step = new Step(scheduler.Actor, server, kind, text, scheduler.Clock.GetUtcNow());
         if (!step.IsByWorker)
             await scheduler.WaitForTurnAsync(step.Actor);
         await AdmitAsync(step);
@@ -96,19 +117,29 @@ internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
             }
 
             _all.Add(step);
-            if (_trap is not var (matches, crashes) || !matches(step) || ++_matched != trapAt)
+            if (_trap is not var (matches, mishap) || !matches(step) || ++_matched != trapAt)
                 return Task.CompletedTask;
 
             Trapped = step;
-            if (!crashes)
-            {
-                story.Note($"{step.Who} is held up just before it can {step.Text}.");
-                return _resumed.Task;
-            }
+            return Spring(mishap, step);
+        }
+    }
 
-            story.Note($"{step.Server.Title} CRASHES just before {step.Who} can {step.Text}.");
-            step.Server.Crash();
-            return Task.CompletedTask;
+    private Task Spring(Mishap mishap, Step step)
+    {
+        switch (mishap)
+        {
+            case Mishap.Pause:
+                story.Note($"{step.Who} is held up just before it can {step.Text}.");
+                WasPaused = true;
+                return _resumed.Task;
+            case Mishap.DatabaseError:
+                story.Note($"The database FAILS once, when {step.Who} tries to {step.Text}.");
+                return Task.FromException(new DatabaseException());
+            default:
+                story.Note($"{step.Server.Title} CRASHES just before {step.Who} can {step.Text}.");
+                step.Server.Crash();
+                return Task.CompletedTask;
         }
     }
 }

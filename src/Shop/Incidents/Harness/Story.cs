@@ -7,8 +7,11 @@ internal sealed class Story(Scheduler scheduler)
 {
     private const int FirstLines = 32, LastLines = 12;
 
-    private readonly List<(string Text, int? PollTurn)> _lines = [];
+    private readonly List<(TimeSpan Time, string Text, int? PollTurn)> _lines = [];
+    private readonly List<string> _clues = [];
     private readonly HashSet<int> _eventfulTurns = [];
+
+    private TimeSpan Now => scheduler.Clock.GetUtcNow() - scheduler.Clock.Start;
 
     public static string FirstLineOf(Exception error) =>
         $"{error.GetType().Name}: {error.GetBaseException().Message.Split('\n', ';')[0].Trim()}";
@@ -16,7 +19,15 @@ internal sealed class Story(Scheduler scheduler)
     public void Note(string text)
     {
         lock (_lines)
-            _lines.Add((text, null));
+            _lines.Add((Now, text, null));
+    }
+
+    /// <summary>Adds a likely cause of a failure, which is shown after the story unless it's disposed first.</summary>
+    public IDisposable AddClue(string text)
+    {
+        lock (_lines)
+            _clues.Add(text);
+        return new Clue(this, text);
     }
 
     /// <summary>Records a finished step. A worker's steps show only if it changed something in that turn.</summary>
@@ -27,7 +38,7 @@ internal sealed class Story(Scheduler scheduler)
         lock (_lines)
         {
             var text = $"    {step.Who}: {step.Text}{(outcome is null ? "" : $" -> {outcome}")}";
-            _lines.Add((text, step.IsByWorker ? scheduler.Turn : null));
+            _lines.Add((Now, text, step.IsByWorker ? scheduler.Turn : null));
             if (hadEffect)
                 _eventfulTurns.Add(scheduler.Turn);
         }
@@ -37,14 +48,32 @@ internal sealed class Story(Scheduler scheduler)
     {
         var lines = _lines.Where(line => line.PollTurn is not { } turn || _eventfulTurns.Contains(turn)).ToList();
         var text = new StringBuilder();
+        var previous = "";
         for (var index = 0; index < lines.Count; index++)
         {
             if (index < FirstLines || index >= lines.Count - LastLines)
-                text.AppendLine($"{index + 1,4}. {lines[index].Text}");
+            {
+                var time = $@"{(int)lines[index].Time.TotalHours}:{lines[index].Time:mm\:ss}";
+                text.AppendLine($"{(time == previous ? "" : time),8} {index + 1,3}. {lines[index].Text}");
+                previous = time;
+            }
             else if (index == FirstLines)
-                text.AppendLine("      ...");
+            {
+                text.AppendLine("              ...");
+            }
         }
 
+        foreach (var clue in _clues.Distinct())
+            text.AppendLine().AppendLine(clue);
         return text.ToString();
+    }
+
+    private sealed class Clue(Story story, string text) : IDisposable
+    {
+        public void Dispose()
+        {
+            lock (story._lines)
+                story._clues.Remove(text);
+        }
     }
 }

@@ -5,9 +5,6 @@ namespace Incidents.Harness;
 /// <summary>One run of a scenario: a new database, up to two servers, the outside services and a clock.</summary>
 internal sealed class World : IDisposable
 {
-    public const string RealClockNote = "The tests run on a fake clock, so background jobs must take their time "
-        + "and their delays from TimeProvider.";
-
     // Each leap lets every worker poll once. There are enough for a message to pass through several workers.
     private static readonly int[] LeapSeconds = [1, 1, 2, 5, 10, 30, 30, 60, 60, 120, 300, 300, 300, 300, 300];
 
@@ -51,21 +48,56 @@ internal sealed class World : IDisposable
 
     public int OrdersPlaced { get; set; }
 
+    /// <summary>Every order that a customer has sent.</summary>
+    public List<Purchase> Purchases { get; } = [];
+
+    /// <summary>How many copies of Dune there were before the first order.</summary>
+    public int InitialStock { get; set; } = Facts.InitialStock;
+
+    /// <summary>A sentence to add to a failure if a worker has stopped polling.</summary>
+    public string ClockNote => Server.WorkerNames.Order(StringComparer.Ordinal).FirstOrDefault(IsSilent) is { } worker
+        ? $" {worker} has gone quiet. The tests run on a fake clock, so its delays must come from TimeProvider."
+        : "";
+
     public Customer Customer(string name) => new(this, name);
 
     /// <summary>Lets time pass, with every poll and timeout in order.</summary>
     public void Wait(TimeSpan duration) => Scheduler.RunFor(duration);
 
-    /// <summary>Lets half an hour pass, so that the background workers can finish whatever is left.</summary>
-    public void Settle(int halfHours = 1)
+    /// <summary>Lets up to half an hour pass, so that the background workers can finish whatever is left.</summary>
+    /// <returns>True if the condition ended the wait early.</returns>
+    public bool Settle(Func<bool>? until = null)
     {
-        foreach (var seconds in Enumerable.Repeat(LeapSeconds, halfHours).SelectMany(leaps => leaps))
+        foreach (var seconds in LeapSeconds)
         {
+            if (until?.Invoke() == true)
+                return true;
             _ = Server;
             Scheduler.Leap(TimeSpan.FromSeconds(seconds));
         }
 
-        Story.Note(halfHours == 1 ? "Half an hour has passed." : $"{halfHours / 2.0} hours have passed.");
+        Story.Note("Half an hour has passed.");
+        return false;
+    }
+
+    /// <summary>Lets hours pass, with each worker polling once per step.</summary>
+    public void Skip(TimeSpan duration, TimeSpan step, Func<bool>? until = null)
+    {
+        for (var passed = TimeSpan.Zero; passed < duration && until?.Invoke() != true; passed += step)
+            Scheduler.Leap(step);
+        Story.Note(until?.Invoke() == true ? "Time passes." : $"{duration.TotalHours} hours have passed.");
+    }
+
+    /// <summary>Leaves only the server that had the mishap, if it's alive, so that it has to do all further work.</summary>
+    public void KeepOneServer()
+    {
+        Steps.Resume();
+        var survivor = Steps.Trapped is { Server.HasCrashed: false } step ? step.Server : Server;
+        foreach (var other in _servers.OfType<Server>().Where(server => server != survivor && !server.HasCrashed))
+        {
+            Story.Note($"{other.Title} is shut down.");
+            other.Kill();
+        }
     }
 
     public void Require([DoesNotReturnIf(false)] bool condition, string failure)
@@ -94,6 +126,9 @@ internal sealed class World : IDisposable
         Database.Dispose();
     }
 
+    private bool IsSilent(string worker) =>
+        !Steps.All.Any(step => step.Actor == worker && step.Time > Scheduler.Clock.GetUtcNow().AddMinutes(-10));
+
     private Server ServerAt(int index)
     {
         if (_servers[index] is { } running)
@@ -103,6 +138,8 @@ internal sealed class World : IDisposable
         if (index == 1 && ServerA.HasCrashed)
             Story.Note("Server B starts in its place, on the same database.");
         Scheduler.RunUntilIdle();
+        if (index == 0 && Database.Replica != Database.Primary)
+            Database.SyncReplica();
         server.StartWorkers();
         return server;
     }
