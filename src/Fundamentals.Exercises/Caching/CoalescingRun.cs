@@ -73,9 +73,16 @@ internal sealed class CoalescingRun
     private static Finding? CheckCaller(Task<int> caller, Load load)
     {
         var outcome = load.Source.Task;
+        if (caller.Exception?.InnerException is AggregateException)
+        {
+            return new($"a caller of {load.Key} got an AggregateException", "Your function wraps the load's "
+                + "exception, so a caller's catch (TimeoutException) would miss it. Task.Result and Task.Exception "
+                + "both wrap it. Await the task instead.");
+        }
+
         if (outcome.IsCanceled)
         {
-            return caller.IsCanceled || caller.Exception?.GetBaseException() is OperationCanceledException ? null : new(
+            return caller.IsCanceled || caller.Exception?.InnerException is OperationCanceledException ? null : new(
                 $"a caller of {load.Key} did not learn that its load was canceled",
                 "Your function doesn't pass on a cancellation. A canceled task is neither successful nor faulted, and "
                     + "every caller that waited for it has to get an OperationCanceledException.");
@@ -91,9 +98,10 @@ internal sealed class CoalescingRun
 
         if (outcome.IsFaulted)
         {
-            return caller.Exception?.GetBaseException() is TimeoutException ? null : new(
+            return caller.Exception?.InnerException is TimeoutException ? null : new(
                 $"a caller of {load.Key} did not get the TimeoutException",
-                "Your function hides a failed load. Every caller that waited for it has to get its exception.");
+                "Your function hides a failed load, or replaces its exception. Every caller that waited for the load "
+                    + "has to get that exception.");
         }
 
         var value = caller.GetAwaiter().GetResult();
@@ -165,15 +173,24 @@ internal sealed class CoalescingRun
         _hasRetried = true;
         var retries = load.Callers.ConvertAll(caller => caller.ContinueWith(
             _ => get(step.Key), CancellationToken.None, TaskContinuationOptions.ExecuteSynchronously, _scheduler));
-        load.End(step.Action);
-        _scheduler.RunQueued();
+
+        // Only from inside the scheduler does .NET resume the load's first awaiter before the others, on any thread.
+        _scheduler.Run(() => load.End(step.Action));
         if (_loads.Count > count + 1)
             return ExtraLoad();
+        if (CheckCallers(load) is { } finding)
+            return finding;
 
-        // A retry that gets ahead of the cleanup may see the old failure, which costs the database nothing.
-        foreach (var retry in retries.Where(retry => retry.IsCompleted).Select(retry => retry.GetAwaiter().GetResult()))
-            (retry.IsCompleted ? load : _loads[^1]).Callers.Add(retry);
-        return CheckCallers(load);
+        var calls = retries.ConvertAll(retry => retry.GetAwaiter().GetResult());
+        if (_loads.Count == count || calls.Exists(call => call.IsCompleted))
+        {
+            return new($"a retry of {step.Key} joined the load that had ended", "Your function wakes the callers "
+                + "before it removes the entry, so a caller that retries at once gets the same failure again instead "
+                + "of a new load. Remove the entry first, or ignore an entry whose task has completed.");
+        }
+
+        _loads[^1].Callers.AddRange(calls);
+        return null;
     }
 
     private Finding ExtraLoad() => new(

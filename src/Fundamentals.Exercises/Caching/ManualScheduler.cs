@@ -18,6 +18,13 @@ internal sealed class ManualScheduler : TaskScheduler
         return task.GetAwaiter().GetResult();
     }
 
+    /// <summary>Calls an action, and then runs everything that it has queued.</summary>
+    public void Run(Action action) => Run(() =>
+    {
+        action();
+        return true;
+    });
+
     public void RunQueued()
     {
         while (_queue.TryDequeue(out var task))

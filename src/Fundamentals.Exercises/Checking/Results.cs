@@ -8,6 +8,8 @@ internal static class Results
     /// <summary>More than any list here is long; an iterator without an end is cut off there.</summary>
     private const int Most = 10_000;
 
+    private static readonly EqualityComparer<object?> SameItems = EqualityComparer<object?>.Create(AreSame);
+
     /// <summary>The items that an answer returned, or null.</summary>
     public static IReadOnlyList<T>? Listed<T>(this IEnumerable<T>? items, int most = Most) => items?.Take(most).ToList();
 
@@ -18,7 +20,7 @@ internal static class Results
         (double one, double other) => one.Equals(other) || (double.IsFinite(other) && Math.Abs(one - other) <= 1e-9 + (1e-6 * Math.Abs(other))),
         (TimeSpan one, TimeSpan other) => Math.Abs((double)one.Ticks - other.Ticks) <= TimeSpan.TicksPerMicrosecond,
         (string, _) => got.Equals(right),
-        (IEnumerable one, IEnumerable other) => one.Cast<object?>().SequenceEqual(other.Cast<object?>()),
+        (IEnumerable one, IEnumerable other) => one.Cast<object?>().SequenceEqual(other.Cast<object?>(), SameItems),
         _ => Equals(got, right),
     };
 

@@ -6,6 +6,9 @@ namespace Fundamentals.Exercises;
 /// <summary>Exercise 8.2: the state machine of a circuit breaker.</summary>
 internal static class CircuitBreakerStates
 {
+    // Feedback shows a whole case, or the expected and actual results could look the same.
+    private const int MostCalls = 30;
+
     public static Exercise<Func<IReadOnlyList<(double Second, bool Works)>, IEnumerable<bool>>, IReadOnlyList<(double Second, bool Works)>, IReadOnlyList<bool>> Make() => new(
         "8.2",
         "Circuit breaker states",
@@ -22,12 +25,13 @@ internal static class CircuitBreakerStates
         [
             Calls("0+ 1- 2- 3- 4+ 5+ 13+ 14+"), Calls("0- 1- 2- 12- 13+ 22+ 23+"), Calls("0- 1+ 2- 3+ 4- 5+ 6-"), Calls("0- 1- 2- 5- 11.5- 12+ 13-"),
             Calls("0- 1- 2- 3+ 11+ 12+ 13- 14- 15+"), Calls("0- 4- 8- 15+ 18+ 19-"), Calls("0+ 1+ 2+"), Calls("0- 1- 2- 20- 21+ 29+ 30- 31+ 40- 41+"),
+            Calls("0- 1- 2.5- 12+ 12.25+ 12.5+"), Calls("0- 0- 0- 0+ 10- 10+ 20+ 20-"),
             .. Drawn(),
         ],
         Ask = (answer, calls, input) => answer(input.Count(calls)).Listed(),
         Right = calls => new Rules().Of(calls),
-        Describe = calls => Results.WriteList(calls, call => $"{call.Second:0.#} s {(call.Works ? "works" : "fails")}", shown: 16),
-        Write = passes => Results.WriteList(passes, pass => pass ? "true" : "false", shown: 16),
+        Describe = calls => Results.WriteList(calls, call => $"{call.Second:0.##} s {(call.Works ? "works" : "fails")}", MostCalls),
+        Write = passes => Results.WriteList(passes, pass => pass ? "true" : "false", MostCalls),
         WhenSolved = "Two variables cover all three states. While the breaker is open, callers fail fast and the "
             + "dependency receives only one trial call every 10 s, which gives it time to recover.",
         WhenWrong = "Your breaker allows or rejects the wrong calls.",
@@ -61,6 +65,15 @@ internal static class CircuitBreakerStates
             new("Your breaker measures the 10 s from the first failure. Measure it from the third, when the "
                 + "breaker opens.",
                 calls => new Rules { RestsFromFirst = true }.Of(calls)),
+            new("Your breaker measures a new break from the end of the last one. Measure it from the trial call "
+                + "that failed, which may arrive much later.",
+                calls => new Rules { RestsFromLastBreak = true }.Of(calls)),
+            new("Your breaker rounds times to whole seconds, so its break isn't 10 s long. A breaker that opens at "
+                + "2.5 s allows the trial call from 12.5 s on. Keep the times as double.",
+                calls => new Rules { Round = Math.Floor }.Of(calls),
+                calls => new Rules { Round = Math.Ceiling }.Of(calls),
+                calls => new Rules { Round = Math.Round }.Of(calls),
+                calls => new Rules().Of([.. calls.Select(call => call with { Second = Math.Round(call.Second) })])),
             new("Your breaker stays open forever. After 10 s it should allow a trial call to see whether the "
                 + "dependency has recovered.",
                 calls => new Rules { Rest = double.PositiveInfinity }.Of(calls)),
@@ -78,8 +91,10 @@ internal static class CircuitBreakerStates
         var random = new RandomStream(802, "calls");
         for (var i = 0; i < 60; i++)
         {
-            var (second, fails) = (0, 0.3 + (0.1 * random.Next(6)));
-            yield return [.. Enumerable.Range(0, 30).Select(_ => ((double)(second += 1 + random.Next(3)), !random.Chance(fails)))];
+            // Quarters of a second are exact in a double, so the way that an answer adds times can't matter.
+            var (second, fails) = (0.0, 0.3 + (0.1 * random.Next(6)));
+            yield return
+                [.. Enumerable.Range(0, MostCalls).Select(_ => (second += random.Next(16) / 4.0, !random.Chance(fails)))];
         }
     }
 
@@ -104,6 +119,10 @@ internal static class CircuitBreakerStates
 
         public bool RestsFromFirst { get; init; }
 
+        public bool RestsFromLastBreak { get; init; }
+
+        public Func<double, double> Round { get; init; } = second => second;
+
         public bool[] Of(IReadOnlyList<(double Second, bool Works)> calls)
         {
             var (failures, first, until, opened) = (0, 0.0, double.NegativeInfinity, 0);
@@ -124,7 +143,8 @@ internal static class CircuitBreakerStates
                 if (failures >= Limit && opened < Most)
                 {
                     opened++;
-                    until = (RestsFromFirst && failures == Limit ? first : call.Second) + Rest;
+                    var start = RestsFromFirst && failures == Limit ? first : call.Second;
+                    until = Round(RestsFromLastBreak && failures > Limit ? until : start) + Rest;
                     failures = ForgetsWhenItOpens ? 0 : failures;
                 }
 

@@ -16,7 +16,8 @@ public static class Chapter14
 
     /// <summary>
     /// Gets exercise 14.4. <c>RelayRow(source, savedTraceParent, publish)</c> starts a span under the saved one, calls
-    /// <c>publish</c> with the new span's <c>traceparent</c>, and ends the span.
+    /// <c>publish</c> with the new span's <c>traceparent</c>, and ends the span. If <c>StartActivity</c> returns
+    /// null, it publishes the saved <c>traceparent</c>.
     /// </summary>
     public static Exercise<Action<ActivitySource, string, Action<string?>>> OutboxTrace { get; } =
         Exercises.OutboxTrace.Make();

@@ -46,6 +46,9 @@ internal static class FallbackRules
             new("Your function serves cached values that are too stale. A customer who sees last week's price "
                 + "will expect to pay it, so ignore values older than MaxAge.",
                 moment => moment.Shown(part => !part.Answered && part.CopyAge is not null ? "cached" : Word(part))),
+            new("Your function serves a cached value that doesn't exist. A null CopyAge means that the cache is "
+                + "empty, not that its value is new.",
+                moment => moment.Shown(part => Word(part with { CopyAge = part.CopyAge ?? 0 }))),
             new("Your function prefers the default to a usable cached value. Try the cache first, because a "
                 + "recent value is more useful than a generic one.",
                 moment => moment.Shown(part => !part.Answered && part.HasDefault ? "default" : Word(part))),

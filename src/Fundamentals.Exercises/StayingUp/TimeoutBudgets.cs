@@ -54,8 +54,14 @@ internal static class TimeoutBudgets
                 chain => [.. chain.Levels.Select(level => Math.Max(0, (chain.Budget - level.Work) / level.Tries))]),
             new("Your function returns a negative timeout. Return 0 when the budget is used up.")
                 { OnlyWhere = attempt => attempt.HasValue && attempt.Value!.Any(wait => wait < 0) },
+            new("Your function rounds the timeouts. Keep the fractions of a millisecond.")
+                { OnlyWhere = attempt => IsRounded(attempt.Value, attempt.Right) },
         ],
     };
+
+    // Rounding at each level of a chain adds up to less than two milliseconds.
+    private static bool IsRounded(IReadOnlyList<double>? got, IReadOnlyList<double> right) =>
+        got?.Count == right.Count && got.Zip(right, (one, other) => Math.Abs(one - other)).All(error => error < 2);
 
     private static IEnumerable<Chain> Drawn()
     {

@@ -22,14 +22,7 @@ public sealed class RequestCoalescingTests() : AnswerTests<Func<Loader, Loader>>
         }),
         WithTasks((load, tasks, key) =>
             tasks.TryGetValue(key, out var task) && !task.IsCompleted ? task : tasks[key] = load(key)),
-        WithTasks((load, tasks, key) =>
-        {
-            if (tasks.TryGetValue(key, out var task))
-                return task;
-            tasks[key] = task = load(key);
-            _ = task.ContinueWith(_ => tasks.Remove(key), TaskScheduler.Current);
-            return task;
-        }),
+        WithContinuation(TaskContinuationOptions.ExecuteSynchronously),
         WithLazyTasks,
         load => WithSources(load, TaskCreationOptions.None),
         load => WithSources(load, TaskCreationOptions.RunContinuationsAsynchronously),
@@ -75,6 +68,21 @@ public sealed class RequestCoalescingTests() : AnswerTests<Func<Loader, Loader>>
             _ = task.ContinueWith(_ => tasks.Remove(key), TaskScheduler.Current);
             return task;
         })),
+        ("before it removes the entry … retry at once", WithContinuation(TaskContinuationOptions.None)),
+        ("before it removes the entry … retry at once", WithTasks(async (load, tasks, key) =>
+        {
+            if (tasks.TryGetValue(key, out var shared))
+                return await shared;
+            var source = new TaskCompletionSource<int>();
+            tasks[key] = source.Task;
+            source.SetFromTask(await Task.WhenAny(load(key)));
+            tasks.Remove(key);
+            return await source.Task;
+        })),
+        ("wraps the load's exception … got an AggregateException", WithTasks((load, tasks, key) =>
+            tasks.TryGetValue(key, out var task) && !task.IsCompleted
+                ? task
+                : tasks[key] = load(key).ContinueWith(ended => ended.Result, TaskScheduler.Current))),
         ("completed synchronously … returns a failed task", WithTasks((load, tasks, key) =>
         {
             if (tasks.TryGetValue(key, out var task))
@@ -129,6 +137,16 @@ public sealed class RequestCoalescingTests() : AnswerTests<Func<Loader, Loader>>
             Dictionary<string, Task<int>> tasks = [];
             return key => get(load, tasks, key);
         };
+
+    private static Func<Loader, Loader> WithContinuation(TaskContinuationOptions options) =>
+        WithTasks((load, tasks, key) =>
+        {
+            if (tasks.TryGetValue(key, out var task))
+                return task;
+            tasks[key] = task = load(key);
+            _ = task.ContinueWith(_ => tasks.Remove(key), CancellationToken.None, options, TaskScheduler.Current);
+            return task;
+        });
 
     private static Loader WithLazyTasks(Loader load)
     {

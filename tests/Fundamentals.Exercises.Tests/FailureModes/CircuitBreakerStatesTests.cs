@@ -1,6 +1,6 @@
 namespace Fundamentals.Exercises.Tests.FailureModes;
 
-public sealed class CircuitBreakerStatesTests() : AnswerTests<Func<IReadOnlyList<(double Second, bool Works)>, IEnumerable<bool>>>(Chapter08.CircuitBreakerStates, cases: 68)
+public sealed class CircuitBreakerStatesTests() : AnswerTests<Func<IReadOnlyList<(double Second, bool Works)>, IEnumerable<bool>>>(Chapter08.CircuitBreakerStates, cases: 70)
 {
     protected override Answers RightAnswers =>
     [
@@ -38,6 +38,10 @@ public sealed class CircuitBreakerStatesTests() : AnswerTests<Func<IReadOnlyList
         ("exactly 10 s after", calls => Breaker(calls, rest: 10.0001)),
         ("one failure too late", calls => Breaker(calls, limit: 4)),
         ("one failure too early", calls => Breaker(calls, limit: 2)),
+        ("from the end of the last one", calls => Breaker(calls, reopen: until => until + 10)),
+        ("rounds times to whole seconds … 2.5 s fails", calls => Breaker(calls, round: second => (int)second)),
+        ("rounds times to whole seconds", calls => Breaker(calls, round: Math.Ceiling)),
+        ("rounds times to whole seconds", calls => Breaker([.. calls.Select(call => ((int)call.Second, call.Works))])),
         ("stays open forever", calls => Breaker(calls, rest: 1e9)),
         ("one result per call", calls => Breaker(calls).Where(pass => pass)),
         ("Your breaker allows or rejects the wrong calls. … expected: [true, true, true, false, false, true, true]", calls => Breaker(calls, rest: 5)),
@@ -50,7 +54,9 @@ public sealed class CircuitBreakerStatesTests() : AnswerTests<Func<IReadOnlyList
         int most = int.MaxValue,
         bool skipsBlocked = true,
         Func<int, int>? afterSuccess = null,
-        Func<int, int>? afterOpening = null)
+        Func<int, int>? afterOpening = null,
+        Func<double, double>? round = null,
+        Func<double, double>? reopen = null)
     {
         var (failures, until) = (0, double.MinValue);
         foreach (var (second, works) in calls)
@@ -62,8 +68,10 @@ public sealed class CircuitBreakerStatesTests() : AnswerTests<Func<IReadOnlyList
             failures = !works ? failures + 1 : afterSuccess?.Invoke(failures) ?? 0;
             if (works)
                 until = double.MinValue;
+            else if (failures > limit && reopen is not null)
+                until = reopen(until);
             else if (failures >= limit && most-- > 0)
-                (until, failures) = (second + rest, afterOpening?.Invoke(failures) ?? failures);
+                (until, failures) = ((round?.Invoke(second) ?? second) + rest, afterOpening?.Invoke(failures) ?? failures);
         }
     }
 }

@@ -24,6 +24,8 @@ public sealed class FallbackRulesTests() : AnswerTests<Func<IReadOnlyList<PagePa
         ("fails the page because of an optional part", parts => parts.Any(part => Word(part) == "unavailable") ? [] : parts.Select(Word)),
         ("without an essential part … expected: [], no page", parts => parts.Select(Word)),
         ("cached values that are too stale", parts => Page(parts, part => !part.Answered && part.CopyAge is not null ? "cached" : Word(part))),
+        ("a cached value that doesn't exist", parts =>
+            Page(parts, part => part.Answered || part.CopyAge > part.MaxAge ? Word(part) : "cached")),
         ("prefers the default", parts => Page(parts, part => !part.Answered && part.HasDefault ? "default" : Word(part))),
         ("even though the service responded", parts => Page(parts, part => part.CopyAge <= part.MaxAge ? "cached" : Word(part))),
         ("whose age equals MaxAge", parts => Page(parts, part => !part.Answered && part.CopyAge == part.MaxAge ? part.HasDefault ? "default" : "unavailable" : Word(part))),

@@ -6,6 +6,7 @@ public sealed class FullJitterTests() : AnswerTests<Func<int, double, double>>(C
     [
         (retry, random) => random * Math.Min(5000, 100 * Math.Pow(2, retry - 1)),
         (retry, random) => random * (retry > 6 ? 5000 : 100 << (retry - 1)),
+        (retry, random) => (1 - random) * Longest(retry),
     ];
 
     protected override Replies WrongAnswers =>
@@ -16,9 +17,11 @@ public sealed class FullJitterTests() : AnswerTests<Func<int, double, double>>(C
         ("adds jitter on top of the backoff", (retry, random) => Longest(retry) + (100 * random)),
         ("once too often", (retry, random) => random * Longest(retry + 1)),
         ("has no cap", (retry, random) => random * 100 * Math.Pow(2, retry - 1)),
+        ("has no cap", (retry, random) => (1 - random) * 100 * Math.Pow(2, retry - 1)),
         ("grows linearly", (retry, random) => random * Math.Min(5000, 100 * retry)),
         ("large retry counts … retry = 31", (retry, random) => random * Math.Min(5000, 100 << (retry - 1))),
-        ("Your function returns the wrong delay.", (_, _) => 100),
+        ("the wrong delay. … random = 0.25 and 0.75 … 25 and 75 … 100 and 100", (_, _) => 100),
+        ("the wrong delay.", (retry, random) => random * random * Longest(retry)),
     ];
 
     private static double Longest(int retry) => Math.Min(5000, 100 * Math.Pow(2, retry - 1));

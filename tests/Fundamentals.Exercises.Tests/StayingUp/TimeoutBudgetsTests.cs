@@ -6,6 +6,8 @@ public sealed class TimeoutBudgetsTests() : AnswerTests<Func<double, IReadOnlyLi
     [
         (budget, levels) => Down(budget, levels, (left, level) => (left - level.Work) / level.Tries),
         Recursive,
+        (budget, levels) => Down(budget, levels, (left, level) => (left / level.Tries) - (level.Work / level.Tries)),
+        (budget, levels) => Down(budget, levels, (left, level) => (left - level.Work) * (1.0 / level.Tries)),
     ];
 
     protected override Replies WrongAnswers =>
@@ -23,6 +25,8 @@ public sealed class TimeoutBudgetsTests() : AnswerTests<Func<double, IReadOnlyLi
                 waits.Add(budget = (budget - level.Work) / level.Tries);
             return waits;
         }),
+        ("rounds the timeouts", (budget, levels) =>
+            Down(budget, levels, (left, level) => Math.Floor((left - level.Work) / level.Tries))),
         ("Your function returns the wrong timeouts.", (_, _) => []),
         ("returned null", (_, _) => null!),
     ];
