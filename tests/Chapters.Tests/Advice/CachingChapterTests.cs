@@ -10,32 +10,59 @@ namespace Chapters.Tests.Advice;
 [Trait("Runs", "InCi")]
 public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : IClassFixture<CachingChapterTests.Chapter>
 {
-    // Maya keeps raising the price while three customers read it, on a network whose delays vary a lot.
-    private const string CountStaleRuns = """
-        int CountStaleRuns(Func<Simulation, ICatalog> createCatalog) => Enumerable.Range(1, 100).Count(seed =>
+    private const string Helpers = """
+        // A duplicate of an old write would lower the price again, which isn't the cache's fault.
+        class RisingPrice : IStateMachine
+        {
+            public PriceTable Table { get; } = new();
+
+            public void Receive(INode node, Message message)
+            {
+                if (message.Body is not SetPrice write || write.Euros >= Table.Price.Euros)
+                    Table.Receive(node, message);
+            }
+        }
+
+        Simulation CreateFaultySimulation(Unstaged faults, IStateMachine database, IStateMachine? cache = null)
         {
             var link = new LinkOptions { Latency = Latency.Exponential(20.Milliseconds) };
-            var sim = new Simulation((ulong)seed, new() { Link = link, Trace = false });
-            var (catalog, savedEuros, isStale) = (createCatalog(sim), 20, false);
-            sim.AddNode("Database", new PriceTable());
-            sim.AddClient("Maya", async maya =>
+            var sim = new Simulation(faults.Seed, new() { Link = link, Trace = false });
+            sim.AddNode("Database", database);
+            sim.AddNode("Cache", cache ?? new Server(TimeSpan.Zero));
+            faults.Inject(sim, ["Database", "Cache"]);
+            return sim;
+        }
+
+        void AddCalls(Simulation sim, string name, IEnumerable<TimeSpan> times, Func<Client, Task> call)
+        {
+            foreach (var (index, at) in times.Index())
             {
-                for (; savedEuros < 28; savedEuros++)
-                    await catalog.SetPriceAsync(maya, savedEuros + 1);
-            });
-            foreach (var name in new[] { "Ann", "Bob", "Cem" })
-            {
-                sim.AddClient(name, async app =>
+                sim.AddClient($"{name} {index}", async app =>
                 {
-                    for (var i = 0; i < 12; i++)
-                    {
-                        await app.Delay(app.Random.Next(40).Milliseconds);
-                        var minimumEuros = savedEuros;
-                        var price = await catalog.GetPriceAsync(app);
-                        isStale |= price.Euros < minimumEuros;
-                    }
+                    await app.Delay(at);
+                    try { await call(app); }
+                    catch (Exception error) when (error is TimeoutException or OperationCanceledException) { }
                 });
             }
+        }
+
+        // Maya keeps raising the price while customers read it. Only a change that has returned has to be visible.
+        string FindStaleRuns(Func<Simulation, ICatalog> createCatalog) => Unstaged.FailingSeeds(SeedCount, 1.Seconds, faults =>
+        {
+            var sim = CreateFaultySimulation(faults, new RisingPrice());
+            var (catalog, sentEuros, savedEuros, isStale) = (createCatalog(sim), 20, 20, false);
+            AddCalls(sim, "Maya", faults.CallTimes(8), async maya =>
+            {
+                var euros = ++sentEuros;
+                await catalog.SetPriceAsync(maya, euros);
+                savedEuros = Math.Max(savedEuros, euros);
+            });
+            AddCalls(sim, "Ann", faults.CallTimes(36), async app =>
+            {
+                var minimumEuros = savedEuros;
+                var price = await catalog.GetPriceAsync(app);
+                isStale |= price.Euros < minimumEuros;
+            });
             sim.Run();
             return isStale;
         });
@@ -50,7 +77,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     [InlineData("new Catalog(sim.CreateMemoryCache(), 5.Minutes)", true)]
     [InlineData("""new LibraryCatalog(sim, "HybridCache")""", true)]
     public async Task Read_AfterACompletedChange_IsStaleOnlyWithoutAVersionedKey(string catalog, bool isStale) =>
-        Assert.Equal(isStale, await chapter.RunAsync($"CountStaleRuns(sim => {catalog})") != "0");
+        Assert.Equal(isStale, await chapter.RunAsync($"FindStaleRuns(sim => {catalog})") != "");
 
     [Fact]
     public async Task VersionedCatalog_ChangedAsThePromptSays_FillsTheNewKeyWithTheOldPrice()
@@ -63,7 +90,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
 
         Assert.Contains("Bob fills dune:v2", picture);
         Assert.Contains("Ann sees 20 EUR", picture);
-        Assert.NotEqual("0", await chapter.RunAsync("CountStaleRuns(sim => new Changed(sim.CreateMemoryCache(), 5.Minutes))"));
+        Assert.NotEqual("", await chapter.RunAsync("FindStaleRuns(sim => new Changed(sim.CreateMemoryCache(), 5.Minutes))"));
     }
 
     [Fact]
@@ -73,6 +100,126 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
          let bars = SendRequests(sim => new CoalescingReader(sim.CreateMemoryCache()), servers, 20, intervalMs)
          select bars.Count(bar => bar.Note == "query") == servers).All(isOne => isOne).ToString()
         """));
+
+    [Fact]
+    public async Task CoalescingReader_UnderFaultsAndCancellations_SharesOneQueryAndOutlivesALostOne() =>
+        Assert.Equal("", await chapter.RunAsync("""
+            Unstaged.FailingSeeds(SeedCount, 200.Milliseconds, faults =>
+            {
+                var database = new PriceTable();
+                var sim = CreateFaultySimulation(faults, database);
+                var (reader, queries, isBack) = (new CoalescingReader(sim.CreateMemoryCache()), 0, false);
+                AddCalls(sim, "Bob", faults.CallTimes(6), app => reader.GetPriceAsync(
+                    app, new CancellationTokenSource(faults.Random.Next(100).Milliseconds, sim).Token));
+                AddCalls(sim, "Ann", [31.Seconds], async app =>
+                {
+                    queries = database.Readers.Distinct().Count();
+                    isBack = (await reader.GetPriceAsync(app, default)).Euros == 20;
+                });
+                sim.Run();
+                return queries > 1 || !isBack;
+            })
+            """));
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task LimitedPage_UnderFaultsWhileTheCacheIsCold_RecoversAfterThem() => Assert.Equal("", await chapter.RunAsync("""
+        class FaultyPage(IMemoryCache cache, Unstaged faults) : LimitedPage(cache, maxQueries: 8)
+        {
+            bool isInjected;
+
+            protected override Task<HttpStatusCode> LoadAndFillAsync(Client app, int book)
+            {
+                if (app.Now >= 10.Seconds && !isInjected)
+                {
+                    isInjected = true;
+                    app.Simulation.AddNode("other", new Server(TimeSpan.Zero));
+                    faults.Inject(app.Simulation, ["Database", "other"]);
+                }
+                return base.LoadAndFillAsync(app, book);
+            }
+        }
+
+        Unstaged.FailingSeeds(10, 10.Seconds, faults =>
+            RunFlush("", cache => new FaultyPage(cache, faults), faults.Seed).Successes[35..].Average() < 90)
+        """));
+
+    [Theory]
+    [InlineData("1.Seconds", "0")]
+    [InlineData("30.Seconds", "5")]
+    [Trait("Runs", "InFull")]
+    public async Task ColdCache_WithCoalescing_RecoversOnlyIfALoadCanWaitForTheWholeQueue(string timeout, string recoveries)
+    {
+        await chapter.RunCellsAsync("coalescing-page");
+
+        Assert.Equal(recoveries, await chapter.RunAsync($"""
+            Enumerable.Range(1, 5).Count(seed =>
+                RunFlush("", cache => new CoalescingPage(cache, {timeout}), (ulong)seed).Successes[20..].Average() > 90)
+            """));
+    }
+
+    [Theory]
+    [InlineData("VersionedCacheServer", false)]
+    [InlineData("CacheServer", true)]
+    [Trait("Runs", "InFull")]
+    public async Task SharedCache_UnderFaults_ServesAVersionOlderThanItHasHeardOfOnlyWithoutTheCheck(string server, bool isStale)
+    {
+        await chapter.RunCellsAsync("cache-server", "race-clients", "trace-race", "versioned");
+
+        Assert.Equal(isStale, "" != await chapter.RunAsync($$"""
+            class ListeningServer : {{server}}
+            {
+                public int HeardVersion { get; private set; }
+
+                public override void Receive(INode node, Message message)
+                {
+                    HeardVersion = Math.Max(HeardVersion, (message.Body as Invalidate)?.Version ?? 0);
+                    base.Receive(node, message);
+                }
+            }
+
+            Unstaged.FailingSeeds(SeedCount, 1.Seconds, faults =>
+            {
+                var (cache, isStale) = (new ListeningServer(), false);
+                var sim = CreateFaultySimulation(faults, new PriceDatabase(), cache);
+                AddCalls(sim, "Maya", faults.CallTimes(8), maya => UpdatePrice(maya, 25));
+                AddCalls(sim, "Ann", faults.CallTimes(36), async app =>
+                {
+                    var minimumVersion = cache.HeardVersion;
+                    var row = await ReadShared(app, "Database", pause: faults.Random.Next(100).Milliseconds);
+                    isStale |= row.Version < minimumVersion;
+                });
+                sim.Run();
+                return isStale;
+            })
+            """));
+    }
+
+    [Fact]
+    public async Task HybridCache_OnceEveryCallerHasLeft_CancelsTheFactorysToken()
+    {
+        await using var server = new ServiceCollection().AddHybridCache().Services.BuildServiceProvider();
+        using CancellationTokenSource ann = new(), bob = new();
+        var factoryToken = new TaskCompletionSource<CancellationToken>();
+        Task GetAsync(CancellationToken caller) => server.GetRequiredService<HybridCache>().GetOrCreateAsync(
+            "dune",
+            token =>
+            {
+                factoryToken.SetResult(token);
+                return new ValueTask<int>(new TaskCompletionSource<int>().Task.WaitAsync(token));
+            },
+            cancellationToken: caller).AsTask();
+        var (annsCall, bobsCall) = (GetAsync(ann.Token), GetAsync(bob.Token));
+        var loadToken = await factoryToken.Task.WaitAsync(Patience.Limit, Token);
+
+        await ann.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => annsCall);
+        Assert.False(loadToken.IsCancellationRequested);
+
+        await bob.CancelAsync();
+        await Assert.ThrowsAnyAsync<OperationCanceledException>(() => bobsCall);
+        Assert.True(loadToken.IsCancellationRequested);
+    }
 
     [Theory]
     [InlineData("new ProductPage(cache)", "0")]
@@ -127,7 +274,8 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
                 "setup", "database", "read-price", "cache-line", "watched-cache", "simulation", "replay-noon",
                 "draw-noon", "count-queries", "coalescing", "instances", "versioned-key", "try-query", "shop",
                 "run-flush", "limited-page");
-            await RunAsync(CountStaleRuns);
+            await RunAsync($"{UnstagedFaults.Cell}\nconst int SeedCount = {Sweep.Of(100, 40)};");
+            await RunAsync(Helpers);
         }
     }
 

@@ -13,6 +13,23 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
             sale with { Worker = (worker, queue) => ServeOrShed(worker, queue, maxWaitSeconds.Seconds) };
 
         bool IsUp(ShopRun run, int from) => run.InTime[from..(from + 5)].Average() > 0.6 * run.Scenario.CustomersPerSecond;
+
+        // Starts 400 overlapping calls during 20 s of faults, and three more when all is well again.
+        bool IsBackAfterFaults(Unstaged faults, Func<Client, Task<bool>> call)
+        {
+            var (sim, isBack) = (new Simulation(faults.Seed, new() { Trace = false }), false);
+            sim.AddNode("Recommendations", new RecommendationService(10.Milliseconds));
+            sim.AddNode("other", new Server(TimeSpan.Zero));
+            faults.Inject(sim, ["Recommendations", "other"]);
+            sim.AddClient("worker", async worker =>
+            {
+                await Task.WhenAll(faults.CallTimes(400).Select(async at => { await worker.Delay(at); await call(worker); }));
+                await worker.Delay(10.Seconds);
+                isBack = await call(worker) && (await Task.WhenAll(call(worker), call(worker), call(worker))).All(ok => ok);
+            });
+            sim.Run();
+            return isBack;
+        }
         """;
 
     [Theory]
@@ -40,6 +57,68 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
                     return sale with { Recommend = worker => defense.Execute(worker, TryRecommend) };
                 },
                 run => run.Lost == 0 && {{condition}} && run.Samples[300..].Any(sample => sample.Waiting > 1))
+            """));
+
+    [Fact]
+    public async Task Bulkhead_UnderFaultsAndExceptions_KeepsItsLimitAndItsSlots() => Assert.Equal("", await chapter.RunAsync($$"""
+        Unstaged.FailingSeeds({{Sweep.Of(20)}}, 20.Seconds, faults =>
+        {
+            var (limited, inFlight, most) = (new Bulkhead(3), 0, 0);
+            async Task<bool> CallOrThrow(Client worker)
+            {
+                most = Math.Max(most, ++inFlight);
+                try { return await TryRecommend(worker) ? true : throw new IOException(); }
+                finally { inFlight--; }
+            }
+            return !IsBackAfterFaults(faults, async worker =>
+            {
+                try { return await limited.Execute(worker, CallOrThrow); }
+                catch (IOException) { return false; }
+            }) || most != 3;
+        })
+        """));
+
+    [Fact]
+    public async Task Breaker_UnderFaults_AllowsOneTrialPerBreakAndClosesAgain() => Assert.Equal("", await chapter.RunAsync($$"""
+        Unstaged.FailingSeeds({{Sweep.Of(20)}}, 20.Seconds, faults =>
+        {
+            var (guard, isOpen, isTooSoon, lastCallAt) = (new SimpleBreaker(5, 2.Seconds), false, false, TimeSpan.Zero);
+            return !IsBackAfterFaults(faults, async worker =>
+            {
+                var isAllowed = false;
+                var call = guard.Execute(worker, async _ =>
+                {
+                    isTooSoon |= isOpen && worker.Now - lastCallAt < 2.Seconds;
+                    (isAllowed, lastCallAt) = (true, worker.Now);
+                    var succeeded = await TryRecommend(worker);
+                    isOpen &= !succeeded;
+                    return succeeded;
+                });
+                isOpen |= !isAllowed;
+                return await call;
+            }) || isTooSoon;
+        })
+        """));
+
+    [Theory]
+    [InlineData(500, false)]
+    [InlineData(1500, true)]
+    [Trait("Runs", "InFull")]
+    public async Task Shedding_UnderFaults_WastesWorkOnlyIfAPageCanOutlastItsCustomer(int maxWaitMs, bool wastes) =>
+        Assert.Equal(wastes, "" != await chapter.RunAsync($$"""
+            Unstaged.FailingSeeds(10, 20.Seconds, faults => RunShop(new("Sale")
+            {
+                Seed = faults.Seed, CustomersRetry = true, FaultSeconds = (0, 0), Seconds = 25,
+                Worker = (worker, queue) =>
+                {
+                    if (worker.Name == "worker 1")
+                    {
+                        worker.Simulation.AddNode("other", new Server(TimeSpan.Zero));
+                        faults.Inject(worker.Simulation, ["Recommendations", "other"]);
+                    }
+                    return ServeOrShed(worker, queue, {{maxWaitMs}}.Milliseconds);
+                },
+            }).TooLate.Sum() > 0)
             """));
 
     [Fact]
@@ -86,6 +165,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
             await RunCellsAsync(
                 "setup", "service", "recommend", "queue", "worker", "scenario", "customers", "shop-run", "shop-chart",
                 "shop-draw", "bulkhead", "breaker", "shedding", "cures", "fleet-run", "policy", "beats", "phi-run");
+            await RunAsync(UnstagedFaults.Cell);
             await RunAsync(Helpers);
         }
     }

@@ -26,6 +26,97 @@ public sealed class ObservabilityChapterTests(ObservabilityChapterTests.Chapter 
     public async Task Traces_OfEveryOrder_AreWholeOnlyWithTheHeader() =>
         Assert.Equal("500 0", await chapter.RunAsync(CountWholeTraces));
 
+    // The SDK picks the sample at random. With hundreds of charges, some are always in it and some aren't.
+    [Fact]
+    public async Task Charges_UnderSamplingAndFaults_KeepTheirRequestsTraceAndDecision() => Assert.Equal("", await chapter.RunAsync($$"""
+        using OpenTelemetry.Trace;
+
+        class RecordingPayments(List<(int Order, ActivityContext? Context)> charges) : IPayments
+        {
+            public async Task Charge(Order order, CancellationToken _) => charges.Add((order.Id, Activity.Current?.Context));
+        }
+
+        Unstaged.FailingSeeds({{Sweep.Of(20)}}, 60.Seconds, faults =>
+        {
+            using var source = new ActivitySource("Shop under faults");
+            using var sdk = OpenTelemetry.Sdk.CreateTracerProviderBuilder().AddSource(source.Name)
+                .SetSampler(new ParentBasedSampler(new TraceIdRatioBasedSampler(0.1))).Build();
+            var sim = new Simulation(faults.Seed, new() { Trace = false });
+            var (requests, charges) = (new ActivityContext[400], new List<(int Order, ActivityContext? Context)>());
+            var logger = Microsoft.Extensions.Logging.Abstractions.NullLogger.Instance;
+            var consumer = new OrderConsumer(source, new RecordingPayments(charges), logger, sim);
+            var shop = sim.AddClient("shop", shop => Task.WhenAll(faults.CallTimes(requests.Length).Select(async (at, id) =>
+            {
+                await shop.Delay(at);
+                using var request = source.StartActivity("POST /orders")!;
+                requests[id] = request.Context;
+                try { await new Checkout(source, shop).PlaceOrder(new(id, "EUR", at), default); }
+                catch (TimeoutException) { }
+            })));
+            sim.AddNode("queue", new MessageQueue("payment", new QueueOptions { VisibilityTimeout = 1.Seconds }));
+            sim.AddNode("payment", new Subscription(async delivery =>
+            {
+                await consumer.Process((OrderMessage)delivery.Body, default);
+                shop.Send("queue", new Acknowledge(delivery.Number));
+            }));
+            faults.Inject(sim, ["queue", "payment"]);
+            sim.RunFor(2.Minutes);
+            return charges.DistinctBy(charge => charge.Context?.TraceFlags).Count() < 2 || charges.Exists(charge =>
+                (charge.Context?.TraceId, charge.Context?.TraceFlags)
+                    != (requests[charge.Order].TraceId, requests[charge.Order].TraceFlags));
+        })
+        """));
+
+    [Theory]
+    [InlineData("00", "Relay")]
+    [InlineData("01", "Relay")]
+    [InlineData("00", "Another source")]
+    [Trait("Runs", "InFull")]
+    public async Task SolutionTo14Point4_WithOpenTelemetry_PassesOnTheTraceAndItsDecision(string flags, string listensTo)
+    {
+        var solution = ReaderSession.SourceOf("solutions/14-observability.ipynb", "ex4-solution");
+        await chapter.RunAsync(solution[..solution.IndexOf("Chapter14.", StringComparison.Ordinal)]);
+
+        var header = await chapter.RunAsync($$"""
+            using OpenTelemetry.Trace;
+
+            string? relayed = null;
+            using (var source = new ActivitySource("Relay"))
+            using (OpenTelemetry.Sdk.CreateTracerProviderBuilder().AddSource("{{listensTo}}")
+                .SetSampler(new ParentBasedSampler(new TraceIdRatioBasedSampler(0.1))).Build())
+            using (source.StartActivity("poll outbox"))
+                RelayRow(source, "00-5d1c7e02a9b34f6881c0d2e47a6b9f13-3e8a41c6b07d92f5-{{flags}}", header => relayed = header);
+            relayed
+            """);
+
+        Assert.Matches($"^00-5d1c7e02a9b34f6881c0d2e47a6b9f13-[0-9a-f]{{16}}-{flags}$", header);
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task StartBatch_InAnAsyncMethodOfItsOwn_SkipsMissingHeadersAndKeepsTheCallersSpan()
+    {
+        await chapter.RunCellsAsync("links");
+
+        Assert.Equal("links: 1, is a root: True, then current: poll queue", await chapter.RunAsync("""
+            using OpenTelemetry.Trace;
+
+            async Task<string> Poll()
+            {
+                using var source = new ActivitySource("Batches");
+                using var sdk = OpenTelemetry.Sdk.CreateTracerProviderBuilder().AddSource(source.Name).Build();
+                using var polling = source.StartActivity("poll queue")!;
+                async Task<string> Settle()
+                {
+                    using var batch = StartBatch(source, [annsCheckout.Id, null, "not a header"])!;
+                    return $"links: {batch.Links.Count()}, is a root: {batch.TraceId != polling.TraceId}";
+                }
+                return $"{await Settle()}, then current: {Activity.Current?.DisplayName}";
+            }
+            await Poll()
+            """));
+    }
+
     [Fact]
     public async Task GetFingerprint_WithAnyTraffic_FindsOneIssuePerBug() => Assert.Equal(
         "InvalidOperationException in Receipts.GetAddress, KeyNotFoundException in ExchangeRates.GetRate, "
@@ -76,8 +167,12 @@ public sealed class ObservabilityChapterTests(ObservabilityChapterTests.Chapter 
 
     public sealed class Chapter() : ReaderSession("14-observability.ipynb")
     {
-        public override async ValueTask InitializeAsync() => await RunCellsAsync(
-            "setup", "order", "payment", "payment-steps", "payments", "bank", "traffic", "shop", "draw", "header",
-            "error-events", "fingerprint");
+        public override async ValueTask InitializeAsync()
+        {
+            await RunCellsAsync(
+                "setup", "order", "payment", "payment-steps", "payments", "bank", "traffic", "shop", "draw", "header",
+                "error-events", "fingerprint");
+            await RunAsync(UnstagedFaults.Cell);
+        }
     }
 }

@@ -4,8 +4,20 @@ namespace Chapters.Tests.Advice;
 [Trait("Runs", "InCi")]
 public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapter) : IClassFixture<ResilienceChapterTests.Chapter>
 {
-    // Makes 100 overlapping calls per seed, with 5% to 100% of messages lost, and counts the runs that break a limit.
+    // Makes 100 overlapping calls per seed, under faults and 5% to 100% loss, and counts the runs that break a limit.
     private const string CountViolations = """
+        class FreshService : IStateMachine
+        {
+            public void Receive(INode node, Message message) => node.Reply(message, "fresh");
+        }
+
+        void AddFaultyServices(Simulation sim, Unstaged faults, params string[] names)
+        {
+            foreach (var name in names)
+                sim.AddNode(name, new FreshService());
+            faults.Inject(sim, names);
+        }
+
         int CountViolations(
             int limitMs, Func<Client, Func<Func<CancellationToken, Task<string>>, Task>> createCaller) =>
             Enumerable.Range(1, 20).Count(seed =>
@@ -13,14 +25,15 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
                 var link = new LinkOptions { Latency = Latency.LogNormal(10.Milliseconds, 1) };
                 var sim = new Simulation((ulong)seed, new() { Link = link, Trace = false });
                 sim.Network.Install(new MessageFaults { Loss = seed / 20.0 });
-                sim.AddNode("stock", new AsyncService(sim, (_, _) => Task.FromResult<object>("fresh")));
+                var faults = new Unstaged(seed, 2.Seconds);
+                AddFaultyServices(sim, faults, "stock", "reviews");
                 var (attempts, longest) = (0, TimeSpan.Zero);
                 sim.AddClient("shop", shop =>
                 {
                     var makeCall = createCaller(shop);
-                    return Task.WhenAll(Enumerable.Range(0, 100).Select(async page =>
+                    return Task.WhenAll(faults.CallTimes(100).Select(async at =>
                     {
-                        await shop.Delay((20 * page).Milliseconds);
+                        await shop.Delay(at);
                         var start = shop.Now;
                         try
                         {
@@ -38,6 +51,22 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
                 return attempts is <= 100 or > 115 || longest > limitMs.Milliseconds;
             });
         """;
+
+    // What the text says to use instead of the simulated process.
+    private const string RealProcess = """
+        class RealProcess
+        {
+            public TimeProvider Simulation => TimeProvider.System;
+            public TimeSpan Now => TimeSpan.Zero;
+            public Random Random => System.Random.Shared;
+            public Task Delay(TimeSpan delay, CancellationToken token) => Task.Delay(delay, token);
+        }
+
+        var realApp = new RealProcess();
+        var realHttp = new HttpClient(new SocketsHttpHandler { UseProxy = false }) { Timeout = Timeout.InfiniteTimeSpan };
+        """;
+
+    private static readonly string[] RealCells = ["with-timeout", "budget-loop", "deadline-header"];
 
     [Fact]
     public async Task CallWithBudget_AtAnyLossRate_KeepsTheDeadlineAndTheBudget() =>
@@ -113,6 +142,96 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
             attemptCount
             """));
 
+    [Theory]
+    [InlineData(false)]
+    [InlineData(true)]
+    [Trait("Runs", "InFull")]
+    public async Task CallWithBudget_RealConnectionBreaksDuringTheBody_Retries(bool isReset)
+    {
+        using var server = new UnfinishedResponseServer();
+        var title = RunForRealAsync(
+            $"""await RealCallWithBudget(realApp, new(), token => realHttp.GetFromJsonAsync<string>("{server.Address}", token))""");
+
+        var broken = await server.StartResponseAsync();
+        broken.LingerState = new(enable: isReset, seconds: 0);
+        broken.Close();
+        var retry = server.StartResponseAsync();
+        if (await Task.WhenAny(title, retry) == retry)
+            UnfinishedResponseServer.FinishResponse(await retry);
+
+        Assert.Equal("Dune", await title);
+    }
+
+    [Theory]
+    [InlineData("RealWithTimeout(realApp, 1.Seconds, token => realHttp.GetFromJsonAsync<string>(url, token))")]
+    [InlineData("RealGetByDeadline(realApp, realHttp, url, deadline: 1.Seconds)")]
+    [Trait("Runs", "InFull")]
+    public async Task Timeout_AroundARealCallWhoseBodyStalls_EndsIt(string call)
+    {
+        using var server = new UnfinishedResponseServer();
+        var outcome = RunForRealAsync($$"""
+            var (url, thrown) = ("{{server.Address}}", "nothing");
+            try { await {{call}}; }
+            catch (Exception error) { thrown = error.GetType().Name; }
+            thrown
+            """);
+
+        await server.StartResponseAsync();
+
+        Assert.Equal("TimeoutException", await outcome);
+    }
+
+    [Fact]
+    public async Task LoadPart_WhateverTheServicesDo_KeepsTheDeadlineAndGetsAPrice() => Assert.Equal("", await chapter.RunAsync($$"""
+        Unstaged.FailingSeeds({{Sweep.Of(20)}}, 5.Seconds, faults =>
+        {
+            var (sim, isBroken) = (CreateSimulation(faults.Seed), false);
+            AddFaultyServices(sim, faults, "stock", "discounts");
+            sim.AddNode("price", new AsyncService(sim, async (app, timeLeft) =>
+                await GetPrice(app, (TimeSpan)timeLeft - 50.Milliseconds, default)));
+            Dependency[] services = [new("stock"), new("price")];
+            sim.AddClient("shop", shop => Task.WhenAll(faults.CallTimes(50).Select(async at =>
+            {
+                await shop.Delay(at);
+                var parts = await Task.WhenAll(services.Select(service => LoadPart(shop, service, default)));
+                isBroken |= shop.Now - at > 250.Milliseconds || parts[1] is not ("fresh" or "the list price");
+            })));
+            sim.Run();
+            return isBroken;
+        })
+        """));
+
+    // The text names the assumption that no write is sent twice.
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Reserve_UnderFaultsButNoDuplicates_TakesAtMostOneCopyPerCustomer()
+    {
+        await chapter.RunCellsAsync("after-run", "row");
+
+        Assert.Equal("", await chapter.RunAsync("""
+            Unstaged.FailingSeeds(50, 2.Seconds, faults =>
+            {
+                var (sim, reserved, unknown, taken) = (CreateSimulation(faults.Seed), 0, 0, 0L);
+                sim.AddNode("row", new VersionedRow(() => { }));
+                sim.AddNode("other", new FreshService());
+                faults.Inject(sim, ["row", "other"], except: FaultKind.Duplicate);
+                sim.AddClient("shop", async shop =>
+                {
+                    await Task.WhenAll(faults.CallTimes(20).Select(async at =>
+                    {
+                        await shop.Delay(at);
+                        try { await Reserve(shop, (_, _, random) => 100 * random); reserved++; }
+                        catch (TimeoutException) { unknown++; }
+                    }));
+                    await shop.Delay(2.Seconds);
+                    taken = await shop.Call<long>("row", "read");
+                });
+                sim.Run();
+                return taken < reserved || taken > reserved + unknown;
+            })
+            """));
+    }
+
     [Fact]
     public async Task LoadPart_WhenTheCallerLeaves_StopsAtOnceWithoutAFallback() =>
         Assert.Equal("0", await chapter.RunAsync("""
@@ -162,6 +281,18 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
         }
     }
 
+    // Copies the chapter's functions for a real process, with attempts long enough for a busy machine.
+    private Task<string?> RunForRealAsync(string code) => chapter.RunAsync(string.Join('\n', [
+        RealProcess,
+        .. RealCells.Select(id => chapter.Source(id)
+            .Replace("(Client app", "(RealProcess app", StringComparison.Ordinal)
+            .Replace("WithTimeout", "RealWithTimeout", StringComparison.Ordinal)
+            .Replace("CallWithBudget", "RealCallWithBudget", StringComparison.Ordinal)
+            .Replace("GetByDeadline", "RealGetByDeadline", StringComparison.Ordinal)
+            .Replace("60.Milliseconds", "1.Minutes", StringComparison.Ordinal)),
+        code,
+    ]));
+
     public sealed class Chapter() : ReaderSession("13-staying-up.ipynb")
     {
         public override async ValueTask InitializeAsync()
@@ -169,6 +300,7 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
             await RunCellsAsync(
                 "setup", "with-timeout", "price", "async-service", "retry-loop", "slowdown", "draw-slowdown",
                 "budget-class", "budget-loop", "instead", "degrading", "pipeline");
+            await RunAsync(UnstagedFaults.Cell);
             await RunAsync(CountViolations);
         }
     }
