@@ -35,53 +35,55 @@ internal static class CircuitBreakerStates
         WhenSolved = "Two variables cover all three states. While the breaker is open, callers fail fast and the "
             + "dependency receives only one trial call every 10 s, which gives it time to recover.",
         WhenWrong = "Your breaker allows or rejects the wrong calls.",
-        Mistakes =
-        [
-            new("Your breaker allows every call. After 3 consecutive failures it should reject calls for 10 s.",
-                calls => [.. calls.Select(_ => true)]),
-            new("Your results are inverted. Return true for a call that the breaker allows.",
-                calls => [.. new Rules().Of(calls).Select(pass => !pass)]),
-            new("Your function returns whether each call succeeds. A call can be allowed and still fail, so "
-                + "return false only when the breaker rejects it.",
-                calls => [.. calls.Select(call => call.Works)], calls => [.. new Rules().Of(calls).Zip(calls, (pass, call) => pass && call.Works)]),
-            new("Your breaker counts all failures. Only 3 consecutive failures should open it, so reset the "
-                + "count after a success.",
-                calls => new Rules { IsInARow = false }.Of(calls)),
-            new("Your breaker needs another 3 failures to reopen. When it is half-open, one failed trial call "
-                + "should reopen it.",
-                calls => new Rules { ForgetsWhenItOpens = true }.Of(calls)),
-            new("Your breaker opens only once. If the trial call fails, it should open for another 10 s.",
-                calls => new Rules { Most = 1 }.Of(calls)),
-            new("Your breaker updates its state on rejected calls. Those calls never reach the dependency, so "
-                + "they must not change the failure count or the time the break ends.",
-                calls => new Rules { LearnsFromAll = true }.Of(calls), calls => new Rules { LearnsFromBlockedFailures = true }.Of(calls)),
-            new("Your breaker rejects a call that arrives exactly 10 s after it opened. The break is over by "
-                + "then, so allow that call.",
-                calls => new Rules { IsLongByOne = true }.Of(calls)),
-            new("Your breaker opens one failure too late. It should open on the third consecutive failure.",
-                calls => new Rules { Limit = 4 }.Of(calls)),
-            new("Your breaker opens one failure too early. It should open on the third consecutive failure.",
-                calls => new Rules { Limit = 2 }.Of(calls)),
-            new("Your breaker measures the 10 s from the first failure. Measure it from the third, when the "
-                + "breaker opens.",
-                calls => new Rules { RestsFromFirst = true }.Of(calls)),
-            new("Your breaker measures a new break from the end of the last one. Measure it from the trial call "
-                + "that failed, which may arrive much later.",
-                calls => new Rules { RestsFromLastBreak = true }.Of(calls)),
-            new("Your breaker rounds times to whole seconds, so its break isn't 10 s long. A breaker that opens at "
-                + "2.5 s allows the trial call from 12.5 s on. Keep the times as double.",
-                calls => new Rules { Round = Math.Floor }.Of(calls),
-                calls => new Rules { Round = Math.Ceiling }.Of(calls),
-                calls => new Rules { Round = Math.Round }.Of(calls),
-                calls => new Rules().Of([.. calls.Select(call => call with { Second = Math.Round(call.Second) })])),
-            new("Your breaker stays open forever. After 10 s it should allow a trial call to see whether the "
-                + "dependency has recovered.",
-                calls => new Rules { Rest = double.PositiveInfinity }.Of(calls)),
-            new("Your function returns the wrong number of results. Return one result per call, including "
-                + "rejected calls.")
-                { OnlyWhere = attempt => attempt.Value?.Count != attempt.Right.Count },
-        ],
+        Mistakes = Mistakes(),
     };
+
+    private static Mistake<IReadOnlyList<(double Second, bool Works)>, IReadOnlyList<bool>>[] Mistakes() =>
+    [
+        new("Your breaker allows every call. After 3 consecutive failures it should reject calls for 10 s.",
+            calls => [.. calls.Select(_ => true)]),
+        new("Your results are inverted. Return true for a call that the breaker allows.",
+            calls => [.. new Rules().Of(calls).Select(pass => !pass)]),
+        new("Your function returns whether each call succeeds. A call can be allowed and still fail, so "
+            + "return false only when the breaker rejects it.",
+            calls => [.. calls.Select(call => call.Works)], calls => [.. new Rules().Of(calls).Zip(calls, (pass, call) => pass && call.Works)]),
+        new("Your breaker counts all failures. Only 3 consecutive failures should open it, so reset the "
+            + "count after a success.",
+            calls => new Rules { IsInARow = false }.Of(calls)),
+        new("Your breaker needs another 3 failures to reopen. When it is half-open, one failed trial call "
+            + "should reopen it.",
+            calls => new Rules { ForgetsWhenItOpens = true }.Of(calls)),
+        new("Your breaker opens only once. If the trial call fails, it should open for another 10 s.",
+            calls => new Rules { Most = 1 }.Of(calls)),
+        new("Your breaker updates its state on rejected calls. Those calls never reach the dependency, so "
+            + "they must not change the failure count or the time the break ends.",
+            calls => new Rules { LearnsFromAll = true }.Of(calls), calls => new Rules { LearnsFromBlockedFailures = true }.Of(calls)),
+        new("Your breaker rejects a call that arrives exactly 10 s after it opened. The break is over by "
+            + "then, so allow that call.",
+            calls => new Rules { IsLongByOne = true }.Of(calls)),
+        new("Your breaker opens one failure too late. It should open on the third consecutive failure.",
+            calls => new Rules { Limit = 4 }.Of(calls)),
+        new("Your breaker opens one failure too early. It should open on the third consecutive failure.",
+            calls => new Rules { Limit = 2 }.Of(calls)),
+        new("Your breaker measures the 10 s from the first failure. Measure it from the third, when the "
+            + "breaker opens.",
+            calls => new Rules { RestsFromFirst = true }.Of(calls)),
+        new("Your breaker measures a new break from the end of the last one. Measure it from the trial call "
+            + "that failed, which may arrive much later.",
+            calls => new Rules { RestsFromLastBreak = true }.Of(calls)),
+        new("Your breaker rounds times to whole seconds, so its break isn't 10 s long. A breaker that opens at "
+            + "2.5 s allows the trial call from 12.5 s on. Keep the times as double.",
+            calls => new Rules { Round = Math.Floor }.Of(calls),
+            calls => new Rules { Round = Math.Ceiling }.Of(calls),
+            calls => new Rules { Round = Math.Round }.Of(calls),
+            calls => new Rules().Of([.. calls.Select(call => call with { Second = Math.Round(call.Second) })])),
+        new("Your breaker stays open forever. After 10 s it should allow a trial call to see whether the "
+            + "dependency has recovered.",
+            calls => new Rules { Rest = double.PositiveInfinity }.Of(calls)),
+        new("Your function returns the wrong number of results. Return one result per call, including "
+            + "rejected calls.")
+            { OnlyWhere = attempt => attempt.Value?.Count != attempt.Right.Count },
+    ];
 
     /// <summary>Reads calls as in <c>0+ 1.5-</c>: one that works at 0 s, and one that fails at 1.5 s.</summary>
     private static (double Second, bool Works)[] Calls(string text) => [.. text.Split(' ').Select(call => (double.Parse(call[..^1]), call[^1] == '+'))];
