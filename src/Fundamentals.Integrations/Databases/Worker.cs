@@ -1,3 +1,4 @@
+using System.Globalization;
 using Fundamentals.Simulator;
 using Microsoft.Data.Sqlite;
 
@@ -23,6 +24,7 @@ public sealed partial class Worker : IDisposable
     private readonly List<string> _sent = [];
     private IConnection _connection;
     private int _stepsLeft;
+    private bool _isDown;
 
     private Worker(string tables, int steps)
     {
@@ -44,6 +46,9 @@ public sealed partial class Worker : IDisposable
     /// <summary>Gets what it has sent to other systems, in order.</summary>
     public IReadOnlyList<string> Sent => _sent;
 
+    /// <summary>Gets or sets what runs before each statement or query, including BEGIN and COMMIT.</summary>
+    internal Action<string>? BeforeStatement { get; set; }
+
     /// <summary>Starts a worker with a fresh database. It is never killed.</summary>
     /// <param name="tables">SQL that creates the tables and inserts their initial rows.</param>
     /// <exception cref="SqliteException">The database rejects the SQL.</exception>
@@ -58,7 +63,7 @@ public sealed partial class Worker : IDisposable
     /// <param name="work">The work.</param>
     /// <param name="afterwards">What happens when the worker is up again: the work once more where somebody repeats it, or whatever it does whenever it starts.</param>
     /// <returns>The worker at each end, which can be looked at until the next one is taken.</returns>
-    /// <exception cref="InvalidOperationException">While the workers are taken: the work has caught the exception that kills it.</exception>
+    /// <remarks>An exception simulates the crash. Work that catches it still can't run SQL or send anything.</remarks>
     public static IEnumerable<Worker> KilledAtEveryStep(string tables, Action<Worker> work, Action<Worker> afterwards)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(tables);
@@ -93,13 +98,19 @@ public sealed partial class Worker : IDisposable
     }
 
     /// <summary>Executes a query and returns a single value.</summary>
-    /// <typeparam name="T">Its type: long for whole numbers, string for text.</typeparam>
+    /// <typeparam name="T">The type to convert it to, such as int, long? or string.</typeparam>
     /// <param name="query">The query. Its values are handed over as parameters.</param>
     /// <returns>The first column of the first row; the type's default if there is none, or it is NULL.</returns>
     public T? ExecuteScalar<T>(FormattableString query)
     {
         ArgumentNullException.ThrowIfNull(query);
-        return Run(query).Value is { } value ? (T)value : default;
+        var type = Nullable.GetUnderlyingType(typeof(T)) ?? typeof(T);
+        return Run(query).Value switch
+        {
+            null => default,
+            T value => value,
+            var value => (T)Convert.ChangeType(value, type, CultureInfo.InvariantCulture),
+        };
     }
 
     /// <summary>Does several steps in one transaction: all of them, or none.</summary>
@@ -108,11 +119,13 @@ public sealed partial class Worker : IDisposable
     public void Transaction(Action steps)
     {
         ArgumentNullException.ThrowIfNull(steps);
+        BeginStatement("BEGIN");
         _connection.Run("BEGIN IMMEDIATE");
         try
         {
             steps();
             Step("COMMIT");
+            BeginStatement("COMMIT");
             _connection.Run("COMMIT");
         }
         catch (Exception failure) when (failure is not KilledException)
@@ -143,31 +156,39 @@ public sealed partial class Worker : IDisposable
         try
         {
             work(this);
-            return KilledBefore == Never
-                ? false
-                : throw new InvalidOperationException(
-                    $"The worker was killed before '{KilledBefore}', but your code caught the exception that "
-                    + "simulates the crash. Catch only the exceptions you expect, such as SqliteException.");
         }
-        catch (KilledException)
+        catch (Exception error) when (_isDown && error.GetBaseException() is KilledException)
         {
-            _connection.Dispose();
-            _connection = IConnection.Open(_database);
-            _stepsLeft = int.MaxValue;
-            return true;
+            // Whether the work lets the crash through, wraps it or swallows it makes no difference.
         }
+
+        if (!_isDown)
+            return false;
+        _connection.Dispose();
+        _connection = IConnection.Open(_database);
+        (_stepsLeft, _isDown) = (int.MaxValue, false);
+        return true;
     }
 
     private void Step(string step)
     {
         if (_stepsLeft-- > 0)
             return;
-        KilledBefore = step;
+        if (!_isDown)
+            (KilledBefore, _isDown) = (step, true);
         throw new KilledException();
+    }
+
+    private void BeginStatement(object statement)
+    {
+        if (_isDown)
+            throw new KilledException();
+        BeforeStatement?.Invoke($"{statement}");
     }
 
     private (int Changed, object? Value) Run(FormattableString statement)
     {
+        BeginStatement(statement);
         object[] names = [.. statement.GetArguments().Select((_, i) => $"$value{i}")];
         var sql = string.Format(statement.Format, names);
         WarnIfNondeterministic(sql, statement.GetArguments());
@@ -181,5 +202,5 @@ public sealed partial class Worker : IDisposable
             simulation.WarningLog.Add(hazard, "Worker");
     }
 
-    private sealed class KilledException() : Exception("This exception simulates a crash of the worker. Do not catch it.");
+    private sealed class KilledException() : Exception("This exception simulates a crash of the worker.");
 }

@@ -69,24 +69,39 @@ public sealed class WorkerTests
     }
 
     [Fact]
-    public void KilledAtEveryStep_WorkThatCatchesEverything_SaysWhatToDo()
+    public void KilledAtEveryStep_WorkThatCatchesEverything_StaysDownUntilTheRestart()
     {
         static void Stubborn(Worker worker)
         {
-            try
-            {
-                worker.Send("receipt");
-            }
-            catch (Exception)
-            {
-                // Also what kills the worker.
-            }
+            _ = Record.Exception(() => worker.Transaction(() => Pay(worker)));
+            _ = Record.Exception(() => worker.ExecuteScalar<long>($"UPDATE account SET balance = balance - 1"));
+            _ = Record.Exception(() => worker.Send("done"));
         }
 
-        var failure = Assert.Throws<InvalidOperationException>(() => Worker.KilledAtEveryStep(Account, Stubborn, Stubborn).Count());
+        var ends = Worker.KilledAtEveryStep(Account, Stubborn, worker => worker.Send("restarted"))
+            .Select(worker => (worker.KilledBefore, Balance(worker), string.Join(' ', worker.Sent)));
 
-        Assert.Contains("killed before 'send: receipt'", failure.Message);
-        Assert.Contains("Catch only the exceptions you expect", failure.Message);
+        Assert.Equal(
+            [
+                ("UPDATE account SET balance = balance - 20", 100, "restarted"),
+                ("send: receipt", 100, "restarted"),
+                ("COMMIT", 100, "receipt restarted"),
+                ("send: done", 79, "receipt restarted"),
+                ("never", 79, "receipt done"),
+            ],
+            ends);
+    }
+
+    [Fact]
+    public void ExecuteScalar_AnotherTypeThanSqliteReturns_Converts()
+    {
+        using var worker = Worker.Start(Account);
+
+        Assert.Equal(100, worker.ExecuteScalar<int>($"SELECT balance FROM account"));
+        Assert.Equal(100m, worker.ExecuteScalar<decimal?>($"SELECT balance FROM account"));
+        Assert.True(worker.ExecuteScalar<bool>($"SELECT EXISTS (SELECT * FROM account)"));
+        Assert.Null(worker.ExecuteScalar<int?>($"SELECT balance FROM account WHERE balance < 0"));
+        Assert.Throws<OverflowException>(() => worker.ExecuteScalar<int>($"SELECT {long.MaxValue}"));
     }
 
     [Fact]
