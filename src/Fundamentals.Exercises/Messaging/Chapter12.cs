@@ -27,7 +27,8 @@ public static partial class Chapter12
 
     /// <summary>
     /// Gets exercise 12.4. <c>HandleOrder(payment, orderId)</c> debits 20 euros and adds the order ID to the outbox, once
-    /// per order ID, and sends <c>"ack"</c> for every delivery. It may crash before any write, commit or send.
+    /// per order ID, and sends <c>"ack"</c> for every delivery. It may crash before any write, commit or send, any
+    /// statement may fail, and two deliveries may overlap.
     /// </summary>
     public static Exercise<Action<Worker, string>> CrashSafeConsumer { get; } = Exercises.CrashSafeConsumer.Make();
 

@@ -3,24 +3,13 @@ using Fundamentals.Integrations;
 
 namespace Fundamentals.Exercises;
 
-/// <summary>Exercise 12.4: a consumer with an inbox and an outbox, crashed before each of its steps.</summary>
+/// <summary>Exercise 12.4: a consumer with an inbox and an outbox, under crashes, errors and races.</summary>
 internal static class CrashSafeConsumer
 {
-    private const int InitialBalance = 100;
-    private const int Price = 20;
-    private const string Ack = "ack";
-
     private const string WrongAcks = "Your handler must send exactly one \"ack\" per delivery, including a duplicate. "
         + "Without an ack, the queue keeps redelivering the message.";
 
-    private const string Schema = """
-        CREATE TABLE account (balance INTEGER);
-        INSERT INTO account VALUES (100);
-        CREATE TABLE inbox (key TEXT PRIMARY KEY);
-        CREATE TABLE outbox (id INTEGER PRIMARY KEY, message TEXT);
-        """;
-
-    public static Exercise<Action<Worker, string>, string[], Finding> Make() => new(
+    public static Exercise<Action<Worker, string>, OrderDeliveries, Finding> Make() => new(
         "12.4",
         "A crash-safe consumer",
         nudge: "Suppose that the debit commits and the service crashes right afterward. The redelivery finds the key "
@@ -31,122 +20,109 @@ internal static class CrashSafeConsumer
             + "== 0) return; payment.Execute($\"UPDATE account SET balance = balance - 20\"); "
             + "payment.Execute($\"INSERT INTO outbox (message) VALUES ({orderId})\"); }); payment.Send(\"ack\");")
     {
-        Cases = [["order 1"], ["order 1", "order 1"], ["order 7", "order 8", "order 7"]],
-        Describe = DescribeDeliveries,
+        Cases =
+        [
+            new(["order 1"]),
+            new(["order 1", "order 1"]),
+            new(["order 7", "order 8", "order 7"]),
+            new(["order 7", "order 8", "order 7"], HasRelay: true),
+            new(["order 1"], ConsumerFault.Crash),
+            new(["order 7", "order 8", "order 7"], ConsumerFault.Crash),
+            new(["order 1"], ConsumerFault.Crash, HasRelay: true),
+            new(["order 1", "order 1"], ConsumerFault.Overlap),
+            new(["order 7", "order 8"], ConsumerFault.Overlap),
+            new(["order 1"], ConsumerFault.DatabaseError),
+        ],
         Ask = (handler, deliveries, _) => Test(handler, deliveries),
-        Right = deliveries => new Finding(ExpectedOf(deliveries).ToString()),
-        WhenSolved = "The key, the debit and the outgoing message commit together, and the ack follows. Wherever the "
-            + "service crashes, each order is paid once and reaches the outbox once.",
+        Right = deliveries => new Finding(deliveries.Expected.ToString()),
+        WhenSolved = "The key, the debit and the outgoing message commit together, and the ack follows. Each order is "
+            + "paid once and reaches the outbox once, despite crashes, database errors and overlapping deliveries.",
     };
 
-    private static Finding Test(Action<Worker, string> handler, string[] deliveries)
+    private static Finding Test(Action<Worker, string> handler, OrderDeliveries deliveries)
     {
-        var completedCount = 0;
+        var expected = deliveries.Expected;
+        if (ConsumerRun.All(handler, deliveries).FirstOrDefault(run => run.Outcome != expected) is not { } run)
+            return new Finding(expected.ToString());
 
-        // Like a queue, this redelivers only the messages that haven't been acknowledged.
-        void Deliver(Worker payment)
+        return new Finding(run.Outcome.ToString(), Explain(run, deliveries))
         {
-            foreach (var orderId in deliveries.Skip(CountAcks(payment)))
-            {
-                handler(payment, orderId);
-                completedCount++;
-            }
-        }
-
-        var expected = ExpectedOf(deliveries);
-        using var healthy = Worker.Start(Schema);
-        Deliver(healthy);
-        var outcome = OutcomeOf(healthy);
-        if (healthy.Sent.FirstOrDefault(message => message != Ack) is { } sent)
-        {
-            return new Finding(
-                $"sent \"{sent}\"",
-                "Your handler sends something other than \"ack\". No transaction covers a send, so insert the "
-                + "warehouse's message into the outbox, and leave the sending to the relay.");
-        }
-
-        if (outcome != expected)
-            return new Finding(outcome.ToString(), ExplainWithoutCrash(outcome, expected));
-
-        var isAckedEarly = false;
-        void Restart(Worker payment)
-        {
-            // Had the handler that crashed already sent its ack?
-            isAckedEarly = CountAcks(payment) > completedCount;
-            Deliver(payment);
-        }
-
-        void Start(Worker payment)
-        {
-            completedCount = 0;
-            Deliver(payment);
-        }
-
-        foreach (var payment in Worker.KilledAtEveryStep(Schema, Start, Restart))
-        {
-            outcome = OutcomeOf(payment);
-            if (outcome == expected)
-                continue;
-            var tried = $"{DescribeDeliveries(deliveries)}, with a crash before {payment.KilledBefore}";
-            return new Finding(outcome.ToString(), ExplainCrash(outcome, expected, isAckedEarly))
-            {
-                Counterexample = (tried, expected.ToString()),
-            };
-        }
-
-        return new Finding(expected.ToString());
+            Counterexample = ($"{deliveries}{run.FaultText}", expected.ToString()),
+        };
     }
 
-    private static string ExplainWithoutCrash(Outcome got, Outcome expected)
+    private static string Explain(ConsumerRun run, OrderDeliveries deliveries) => deliveries.Fault switch
     {
-        if (got.Acks != expected.Acks)
-            return WrongAcks;
+        _ when run.Outcome.OtherMessage is not null =>
+            "Your handler sends something other than \"ack\". No transaction covers a send, so insert the "
+            + "warehouse's message into the outbox, and leave the sending to the relay.",
+        _ when run.IsAckedEarly =>
+            "Your handler acks before its work has committed, so after a crash the queue doesn't redeliver "
+            + "the order. A rollback can't take back an ack. Send it after the transaction.",
+        _ when run.Outcome.Acks != deliveries.Expected.Acks => WrongAcks,
+        ConsumerFault.DatabaseError =>
+            "A statement fails, and your handler acks although its work isn't saved, so the queue never redelivers "
+            + "the order. Don't ack in a finally block, and don't treat every SqliteException as a duplicate.",
+        _ when run.IsInboxEmpty && (deliveries.OrderIds.Length > 1 || deliveries.Fault != ConsumerFault.None) =>
+            "Your handler doesn't save the order ID in the inbox. Nothing else can recognize a duplicate, because "
+            + "a crash wipes the process's memory and the relay deletes each outbox row that it has sent.",
+        ConsumerFault.Overlap => ExplainOverlap(deliveries),
+        _ when deliveries.HasRelay =>
+            "Your handler looks in the outbox to decide what it has already done, but the relay deletes each row "
+            + "that it has sent. Write the debit and the outbox row only in the transaction that inserts a new key.",
+        _ => ExplainWrites(deliveries.Fault, isBalanceRight: run.Outcome.Balance == deliveries.Expected.Balance),
+    };
 
-        if (got.Balance != expected.Balance)
+    private static string ExplainOverlap(OrderDeliveries deliveries) => deliveries.OrderIds is [var a, var b] && a == b
+        ? "Two overlapping deliveries both treat the order as new. A SELECT can't prevent that, because on most "
+            + "databases it doesn't lock a missing row, even in a transaction. Let the INSERT into the inbox decide."
+        : "Your handler writes a value that it read earlier, so it overwrites the work of an overlapping order. "
+            + "Subtract from the balance in the UPDATE itself, and let the database choose the outbox row's id.";
+
+    private static string ExplainWrites(ConsumerFault fault, bool isBalanceRight) => (fault, isBalanceRight) switch
+    {
+        (ConsumerFault.None, false) => "The balance is wrong even without a crash. Debit 20 euros once per order ID, "
+            + "and use the inbox to recognize an ID that you've already processed.",
+        (ConsumerFault.None, true) => "The outbox is wrong even without a crash. Insert one row whose message is the "
+            + "order ID, and only when that ID is new.",
+        (_, false) => "A crash separates the debit from the key, so the redelivery makes the wrong decision. Write "
+            + "both in one transaction.",
+        (_, true) => "A crash separates the outbox row from the key, so the warehouse doesn't get exactly one "
+            + "message. Insert that row in the same transaction as the key and the debit.",
+    };
+}
+
+/// <summary>What happens once to the consumer of exercise 12.4.</summary>
+internal enum ConsumerFault
+{
+    None,
+    Crash,
+    Overlap,
+    DatabaseError,
+}
+
+/// <summary>A case of exercise 12.4.</summary>
+/// <param name="OrderIds">What the queue delivers.</param>
+/// <param name="Fault">The fault, which is tried at every step.</param>
+/// <param name="HasRelay">Whether a relay empties the outbox after each delivery.</param>
+internal sealed record OrderDeliveries(string[] OrderIds, ConsumerFault Fault = default, bool HasRelay = false)
+{
+    public ConsumerOutcome Expected
+    {
+        get
         {
-            return "The balance is wrong even without a crash. Debit 20 euros once per order ID, and use the inbox "
-                + "to recognize an ID that you've already processed.";
+            var orders = OrderIds.Distinct(StringComparer.Ordinal).ToList();
+            return new(100 - (20 * orders.Count), string.Join(", ", orders), OrderIds.Length);
         }
-
-        return "The outbox is wrong even without a crash. Insert one row whose message is the order ID, and only "
-            + "when that ID is new.";
     }
 
-    private static string ExplainCrash(Outcome got, Outcome expected, bool isAckedEarly)
-    {
-        if (isAckedEarly)
-        {
-            return "Your handler acks before its work has committed, so after a crash the queue doesn't redeliver "
-                + "the order. A rollback can't take back an ack. Send it after the transaction.";
-        }
+    public override string ToString() =>
+        $"deliveries = {Results.Write(OrderIds)}{(HasRelay ? ", while a relay empties the outbox" : "")}";
+}
 
-        if (got.Acks != expected.Acks)
-            return WrongAcks;
-
-        return got.Balance != expected.Balance
-            ? "A crash separates the debit from the key, so the redelivery makes the wrong decision. Write both in "
-                + "one transaction."
-            : "A crash separates the outbox row from the key, so the warehouse doesn't get exactly one message. "
-                + "Insert that row in the same transaction as the key and the debit.";
-    }
-
-    private static string DescribeDeliveries(string[] deliveries) => $"deliveries = {Results.Write(deliveries)}";
-
-    private static int CountAcks(Worker payment) => payment.Sent.Count(message => message == Ack);
-
-    private static Outcome ExpectedOf(string[] deliveries)
-    {
-        var orders = deliveries.Distinct(StringComparer.Ordinal).ToList();
-        return new(InitialBalance - (Price * orders.Count), string.Join(", ", orders), deliveries.Length);
-    }
-
-    private static Outcome OutcomeOf(Worker payment) => new(
-        payment.ExecuteScalar<long>($"SELECT CAST(balance AS INTEGER) FROM account"),
-        payment.ExecuteScalar<string>($"SELECT group_concat(message, ', ') FROM (SELECT * FROM outbox ORDER BY id)") ?? "",
-        CountAcks(payment));
-
-    private sealed record Outcome(long Balance, string Outbox, int Acks)
-    {
-        public override string ToString() => $"balance {Balance}, outbox [{Outbox}], acks {Acks}";
-    }
+/// <summary>What a consumer has done. <c>Outbox</c> is sorted, and includes the rows that the relay has sent.</summary>
+internal sealed record ConsumerOutcome(long Balance, string Outbox, int Acks, string? OtherMessage = null)
+{
+    public override string ToString() =>
+        OtherMessage is null ? $"balance {Balance}, outbox [{Outbox}], acks {Acks}" : $"sent \"{OtherMessage}\"";
 }

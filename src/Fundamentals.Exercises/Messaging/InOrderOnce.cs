@@ -27,6 +27,10 @@ internal static class InOrderOnce
             new([new("b", 1), new("a", 1)]),
             new([new("a", 1), new("a", 3)]),
             new([]),
+            Numbered(2, 3, 1),
+            Numbered(3, 2, 1),
+            Numbered(3, 5, 2, 4, 2, 1),
+            Numbered([.. Enumerable.Range(2, 11), 1]),
             .. Drawn(),
         ],
         Ask = (answer, one, input) => answer(input.Lend("arrivals", one.Events)).Listed(),
@@ -57,8 +61,28 @@ internal static class InOrderOnce
                 one => OneForEach(one.Events)),
             new("Your function uses one counter for all orders. Each order ID has its own sequence, starting at 1.",
                 one => WithOneCounter(one.Events)),
+            new("Your function goes through its buffer only once per arrival, so it misses an event that becomes due "
+                + "during that pass. Keep looking for the next number until it isn't in the buffer.",
+                one => InOnePass(one.Events, buffer => buffer),
+                one => InOnePass(one.Events, buffer => buffer.Reverse())),
+            new("Your function fails only on a long sequence. Don't limit the buffer, and compare sequence numbers as "
+                + "numbers, because as text 10 comes before 2.")
+            {
+                OnlyWhere = attempt => attempt.HasValue && attempt.Case.Events.Any(arrival => arrival.Number >= 10),
+            },
         ],
     };
+
+    private static Arrivals Numbered(params int[] numbers) => new([.. numbers.Select(n => new OrderEvent("a", n))]);
+
+    private static List<OrderEvent> InOnePass(
+        IReadOnlyList<OrderEvent> arrivals, Func<IEnumerable<OrderEvent>, IEnumerable<OrderEvent>> inOrder)
+    {
+        var handled = new List<OrderEvent>();
+        for (var count = 1; count <= arrivals.Count; count++)
+            handled.AddRange(inOrder(arrivals.Take(count)).Where(held => held == Due(held.Order, handled)));
+        return handled;
+    }
 
     private static List<OrderEvent> Handled(IReadOnlyList<OrderEvent> arrivals)
     {

@@ -50,7 +50,7 @@ internal static class PreventWriteSkew
             return scenario.Payments.Count == 1
                 ? "Your function accepts a payment that exceeds the total of both wallets."
                 : "Both payments committed and overdrew the account, which is write skew. They write different rows, "
-                    + "so snapshot isolation sees no conflict.";
+                    + "so snapshot isolation sees no conflict. This can happen to payments of any size.";
         }
 
         if (committed.Contains(false) && scenario.Payments.DistinctBy(payment => payment.Customer).Count() > 1)
@@ -87,7 +87,19 @@ internal static class PreventWriteSkew
             from kind in Kinds.Reverse()
             from amount in new[] { 10, total }
             select new Scenario(balance.Cash, balance.Gift, [first, new(customer, kind, amount)]);
-        return single.Concat(concurrent);
+        return single.Concat(concurrent).Concat(OverdraftsOfOneEuro());
+    }
+
+    // Each payment is affordable alone. The sizes vary, so that no threshold on an amount or a balance is safe.
+    private static IEnumerable<Scenario> OverdraftsOfOneEuro()
+    {
+        (int Cash, int Gift)[] balances = [(1, 0), (0, 1), (5, 5), (6000, 4000)];
+        return
+            from balance in balances
+            let total = balance.Cash + balance.Gift
+            from amount in new[] { 1, (total + 1) / 2, total }.Distinct()
+            select new Scenario(
+                balance.Cash, balance.Gift, [new("ann", "cash", amount), new("ann", "gift", total + 1 - amount)]);
     }
 
     internal sealed record Payment(string Customer, string Kind, int Amount)

@@ -1,10 +1,11 @@
 namespace Fundamentals.Exercises.Tests.Messaging;
 
-public sealed class InOrderOnceTests() : AnswerTests<Func<IReadOnlyList<OrderEvent>, IEnumerable<OrderEvent>>>(Chapter12.Resequencer, cases: 47)
+public sealed class InOrderOnceTests() : AnswerTests<Func<IReadOnlyList<OrderEvent>, IEnumerable<OrderEvent>>>(Chapter12.Resequencer, cases: 51)
 {
     protected override Answers RightAnswers =>
     [
         Right,
+        arrivals => ScanOnce(arrivals, buffer => buffer.OrderBy(held => held.Number)),
         arrivals =>
         {
             var due = new Dictionary<string, int>();
@@ -67,9 +68,30 @@ public sealed class InOrderOnceTests() : AnswerTests<Func<IReadOnlyList<OrderEve
 
             return handled;
         }),
+        ("only once per arrival … [a2, a3, a1]", arrivals => ScanOnce(arrivals, Enumerable.Reverse)),
+        ("only once per arrival", arrivals => ScanOnce(arrivals, buffer => buffer)),
+        ("as text 10 comes before 2",
+            arrivals => ScanOnce(arrivals, buffer => buffer.OrderBy(held => $"{held}", StringComparer.Ordinal))),
         ("not the expected sequence of events", _ => []),
         ("returned null", _ => null!),
     ];
+
+    private static List<OrderEvent> ScanOnce(
+        IReadOnlyList<OrderEvent> arrivals, Func<IEnumerable<OrderEvent>, IEnumerable<OrderEvent>> sort)
+    {
+        var (buffer, handled) = (new List<OrderEvent>(), new List<OrderEvent>());
+        foreach (var arrival in arrivals)
+        {
+            buffer.Add(arrival);
+            foreach (var held in sort(buffer))
+            {
+                if (held.Number == 1 + handled.Count(done => done.Order == held.Order))
+                    handled.Add(held);
+            }
+        }
+
+        return handled;
+    }
 
     private static List<OrderEvent> Right(IReadOnlyList<OrderEvent> arrivals)
     {

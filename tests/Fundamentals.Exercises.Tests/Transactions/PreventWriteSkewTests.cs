@@ -3,7 +3,7 @@ using Pay = System.Action<Fundamentals.Transactions.StoreTransaction, string, st
 
 namespace Fundamentals.Exercises.Tests.Transactions;
 
-public sealed class PreventWriteSkewTests() : AnswerTests<Pay>(Chapter16.WriteSkew, cases: 72)
+public sealed class PreventWriteSkewTests() : AnswerTests<Pay>(Chapter16.WriteSkew, cases: 80)
 {
     protected override Answers RightAnswers =>
     [
@@ -14,12 +14,19 @@ public sealed class PreventWriteSkewTests() : AnswerTests<Pay>(Chapter16.WriteSk
             Touch(transaction, other);
             PayAnd((_, _) => { })(transaction, wallet, other, amount);
         },
+
+        // Two payments can't overdraw the total unless one of them takes more than half of it.
+        TouchIf((amount, total) => 2 * amount > total),
     ];
 
     protected override Replies WrongAnswers =>
     [
         ("write skew … concurrently with … [committed, committed]", PayAnd((_, _) => { })),
         ("write skew", PayAnd((transaction, other) => transaction.Read(other))),
+        ("payments of any size", TouchIf((amount, _) => amount > 10)),
+        ("payments of any size … pay 1 from ann/cash concurrently with pay 1", TouchIf((amount, _) => amount > 1)),
+        ("write skew … cash = 6000", TouchIf((_, total) => total < 1000)),
+        ("write skew", TouchIf((amount, total) => total - amount < 10)),
         ("different customers conflict", PayAnd((transaction, _) => Touch(transaction, "ann/cash"))),
         ("exceeds the total", PayAnd(Touch, overdraft: 1)),
         ("rejects an affordable payment", PayAnd(Touch, overdraft: -1)),
@@ -32,6 +39,12 @@ public sealed class PreventWriteSkewTests() : AnswerTests<Pay>(Chapter16.WriteSk
 
     private static void Touch(StoreTransaction transaction, string key) =>
         transaction.Write(key, transaction.Read(key));
+
+    private static Pay TouchIf(Func<int, int, bool> isRisky) => (transaction, wallet, other, amount) =>
+    {
+        var total = transaction.Read(wallet) + transaction.Read(other);
+        PayAnd(isRisky(amount, total) ? Touch : (_, _) => { })(transaction, wallet, other, amount);
+    };
 
     private static Pay PayAnd(Action<StoreTransaction, string> then, int overdraft = 0) =>
     (transaction, wallet, other, amount) =>

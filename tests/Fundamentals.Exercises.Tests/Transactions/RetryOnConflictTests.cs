@@ -22,6 +22,8 @@ public sealed class RetryOnConflictTests()
         ("although it changed the stock", (row, copies) => !Recursive(row, copies)),
         ("more copies than are left", (row, copies) => row.Read().Stock >= copies && Reserve(row, copies, _ => true)),
         ("lost update", RefreshOnlyTheVersion),
+        ("from the same Read", (row, copies) => row.Read().Stock is var stock
+            && stock >= copies && row.TryUpdate(stock - copies, row.Read().Version)),
         ("did not terminate", NeverReadAgain),
     ];
 
