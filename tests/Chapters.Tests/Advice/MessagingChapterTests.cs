@@ -5,10 +5,119 @@ namespace Chapters.Tests.Advice;
 public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     : IClassFixture<MessagingChapterTests.Chapter>
 {
+    [Theory]
+    [InlineData("AckLast", "ChargeOncePerOrder", true)]
+    [InlineData("AckFirst", "ChargeOncePerOrder", false)]
+    [InlineData("AckLast", "ChargeEveryRequest", false)]
+    public async Task Payment_UnderUnstagedFaults_ChargesOnceOnlyWithBothHalves(string handler, string bank, bool isSafe)
+    {
+        var failing = await chapter.RunAsync($$"""
+            Unstaged.FailingSeeds({{Sweep.Of(300, 30)}}, 1.Seconds, faults =>
+            {
+                var bank = new Bank({{bank}});
+                RunQueue(faults, {{handler}}, order => $"order {order}", ("bank", bank));
+                return bank.Charges.Count != 20 || bank.Charges.Distinct().Count() != 20;
+            })
+            """);
+
+        Assert.Equal(isSafe, string.IsNullOrEmpty(failing));
+    }
+
+    [Theory]
+    [InlineData("throw;", "throw;", true)]
+    [InlineData("throw;", "{ app.Ack(message); return; }", false)]
+    [InlineData("await app.Call(\"dead", "_ = app.Call(\"dead", false)]
+    [Trait("Runs", "InFull")]
+    public async Task PayOrDeadLetter_UnderUnstagedFaults_AcksOnlyWhatIsStored(string before, string after, bool isSafe)
+    {
+        var source = Change("cashier", before, after);
+
+        var failing = await chapter.RunAsync($$"""
+            {{source.Replace("PayOrDeadLetter", "Cashier", StringComparison.Ordinal)}}
+            Unstaged.FailingSeeds({{Sweep.Of(300, 30)}}, 1.Seconds, faults =>
+            {
+                var store = new HashSet<string>();
+                RunQueue(faults, (app, message) => CatchErrors(Cashier(app, message, GiveUpByError)),
+                    order => order % 2 == 0 ? $"{order}" : $"{order} EUR",
+                    ("database", new Store(store, failsFirst: true)),
+                    ("dead letters", new Store(store, failsFirst: false)));
+                return store.Count != 20;
+            })
+            """);
+
+        Assert.Equal(isSafe, string.IsNullOrEmpty(failing));
+    }
+
+    [Theory]
+    [InlineData("together", "    payment.Transaction(", "    payment.Send(\"ack\");\n    payment.Transaction(", "COMMIT +100")]
+    [InlineData("together", "payment.Transaction(", "Invoke(", "balance - 20 +100")]
+    [InlineData("together", "if (isNew)", "", "send: ack +60")]
+    [InlineData("outbox-run", "shop.Transaction(", "Invoke(", @"\(message\) VALUES \(order 1\) +1 +0")]
+    [InlineData("outbox-run", ", onRestart: RelayOutbox", "", "send: order 1 +1 +0")]
+    public async Task CrashTest_WithARuleBroken_ShowsTheDamage(string cell, string before, string after, string row) =>
+        Assert.Matches(row, await chapter.RunAsync($"""
+            void Invoke(Action steps) => steps();
+            {Copy(Change(cell, before, after))}
+            """));
+
+    // Another relay sends and deletes this one's row, and a new order arrives, while this one is stalled.
+    [Theory]
+    [InlineData("shop.Send(")]
+    [InlineData("shop.Execute($\"DELETE")]
+    public async Task Relay_StalledWhileAnotherRuns_LosesNoMessage(string stalledBefore)
+    {
+        var relay = Copy(Change("outbox-run", stalledBefore, $"stall?.Invoke(); {stalledBefore}"));
+
+        Assert.Equal("a b", await chapter.RunAsync($$"""
+            Action stall = null;
+            {{relay}};
+            var database = Worker.Start(shopSchema);
+            stall = () =>
+            {
+                stall = null;
+                RelayOutbox(database);
+                database.Execute($"INSERT INTO outbox (message) VALUES ('b')");
+            };
+            SaveWithOutboxCopy(database, "a");
+            string.Join(' ', database.Sent.Distinct())
+            """));
+    }
+
+    // Consumers of one partition overlap, as they do when a stalled one wakes up after a rebalance, and some crash.
     [Fact]
-    public async Task AckLast_WithADeduplicatingBank_ChargesOnceForEverySeed() => Assert.Equal(
-        "3000",
-        await chapter.RunAsync("""$"{RunTrials("", AckLast, ChargeOncePerOrder, runs: 3000).ChargedOnce}" """));
+    public async Task ConsumerGroup_StalledAndCrashingConsumers_SkipsNoEvent() => Assert.Empty(await chapter.RunAsync($$"""
+        Unstaged.FailingSeeds({{Sweep.Of(300, 30)}}, 100.Milliseconds, faults =>
+        {
+            var (sim, log, handled) = (new Simulation(faults.Seed), new PartitionedLog(1), new HashSet<ShopEvent>());
+            for (var order = 0; order < 20; order++)
+                log.Append("key", new($"order {order}", "placed"));
+            var group = new ConsumerGroup(log);
+            foreach (var (i, start) in faults.CallTimes(4).Index())
+            {
+                sim.AddClient($"consumer {i}", async app =>
+                {
+                    await app.Delay(start);
+                    await CatchErrors(group.Consume(0, async shopEvent =>
+                    {
+                        await app.Delay(faults.Random.Next(30).Milliseconds);
+                        handled.Add(i > 0 && faults.Random.Chance(0.1) ? throw new IOException("Crash") : shopEvent);
+                    }));
+                });
+            }
+            sim.Run();
+            return handled.Count != 20;
+        })
+        """) ?? "");
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task ConsumerGroup_CommitsBeforeTheWork_ResumesPastAnUnhandledEvent()
+    {
+        var group = Change("group", "            foreach (", "Committed[partition] = offset + batch.Count; foreach (");
+        var cells = string.Join('\n', group, "var orderLog = PublishEvents(e => e.OrderId);", chapter.Source("log-crash"));
+
+        Assert.Contains("resumes at offset 4", await chapter.RunAsync(Copy(cells)));
+    }
 
     // The shop crashes at each step, and for each of those, so does the consumer.
     [Fact]
@@ -93,22 +202,75 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
         Assert.Contains("The saga runs reserve, charge, release.", await chapter.RunAsync(changed));
     }
 
+    // A changed cell gets other names, so that the other tests keep the chapter's code.
+    private static string Copy(string source) =>
+        new[] { "DebitInTransaction", "RelayOutbox", "SaveWithOutbox", "ConsumerGroup" }
+            .Aggregate(source, (text, name) => text.Replace(name, $"{name}Copy", StringComparison.Ordinal));
+
+    private string Change(string cell, string before, string after)
+    {
+        Assert.Contains(before, chapter.Source(cell));
+        return chapter.Source(cell).Replace(before, after, StringComparison.Ordinal);
+    }
+
     public sealed class Chapter() : ReaderSession("12-messages.ipynb")
     {
+        // Publishes 20 orders, each until it is confirmed, while faults hit the queue, the consumer and its services.
+        private const string RunQueue = """
+            class Store(HashSet<string> saved, bool failsFirst) : IStateMachine
+            {
+                readonly HashSet<string> failed = [];
+
+                public void Receive(INode node, Message message)
+                {
+                    var fails = failsFirst && failed.Add($"{message.Body}");
+                    if (!fails)
+                        saved.Add($"{message.Body}");
+                    node.Reply(message, fails ? new TimeoutException() : "saved");
+                }
+            }
+
+            void RunQueue(Unstaged faults, Func<Consumer, Deliver, Task> handler, Func<int, string> bodyOf,
+                params (string Name, IStateMachine Machine)[] services)
+            {
+                var sim = new Simulation(faults.Seed, new() { Trace = false });
+                var options = new QueueOptions { VisibilityTimeout = 40.Milliseconds, MaxInFlight = 5 };
+                sim.AddNode("queue", new MessageQueue("payment", options));
+                sim.AddNode("payment", new Consumer(handler));
+                foreach (var (name, machine) in services)
+                    sim.AddNode(name, machine);
+                foreach (var (order, start) in faults.CallTimes(20).Index())
+                {
+                    sim.AddClient($"shop {order}", async shop =>
+                    {
+                        await shop.Delay(start);
+                        while (true)
+                        {
+                            try { await shop.Call("queue", new Publish(bodyOf(order)), 50.Milliseconds); return; }
+                            catch (TimeoutException) { }
+                        }
+                    });
+                }
+                faults.Inject(sim, ["queue", "payment", .. services.Select(service => service.Name)]);
+                sim.RunUntilIdle();
+            }
+            """;
+
         // One submission compiles much faster than twenty. Each cell's last expression is only there to be shown.
         public override async ValueTask InitializeAsync()
         {
             string[] declarations =
             [
                 "consumer", "bank", "shop", "draw-checkout", "payment", "tables", "cashier", "publish-orders",
-                "poison", "log", "log-setup", "group", "group-setup", "saga-services", "saga", "saga-draw",
+                "poison", "log", "log-setup", "log-draw", "group", "group-setup", "saga-services", "saga",
+                "saga-draw",
             ];
             string[] experiments = ["storm", "storm-once", "together", "outbox-run", "away"];
             var sources = declarations.Select(Source)
                 .Concat(experiments.Select(Source).Select(cell => cell[..cell.LastIndexOf("\n\n", StringComparison.Ordinal)]));
 
             await RunCellsAsync("setup");
-            await RunAsync(string.Join('\n', sources));
+            await RunAsync(string.Join('\n', [.. sources, UnstagedFaults.Cell, RunQueue]));
         }
     }
 }
