@@ -1,15 +1,119 @@
 namespace Chapters.Tests.Advice;
 
-/// <summary>What lab 9 says about <c>EnableRetryOnFailure</c> holds on PostgreSQL.</summary>
+/// <summary>What chapter 16 and lab 9 say about <c>EnableRetryOnFailure</c> holds on PostgreSQL.</summary>
 [Trait("Runs", "InFull")]
 public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<PostgresServerSession>
 {
-    // Loses the response to the first commit. NpgsqlException around IOException is what a broken connection throws.
-    private const string LoseFirstCommitResponse = """
-        var commitCount = 0;
-        bool LoseFirstResponse(bool isSold) =>
-            ++commitCount == 1 ? throw new NpgsqlException("Connection lost", new IOException()) : isSold;
+    // A proxy in front of the test's own server, which closes the connection instead of passing on one response.
+    private const string LossyProxy = """
+        using System.Net;
+        using System.Net.Sockets;
+
+        sealed class LossyProxy : IDisposable
+        {
+            readonly TcpListener listener = new(IPAddress.Loopback, 0);
+            int responsesLeft = int.MaxValue;
+
+            public LossyProxy(NpgsqlDataSource server)
+            {
+                listener.Start();
+                var settings = new NpgsqlConnectionStringBuilder(server.ConnectionString);
+                _ = Accept(settings.Port);
+                settings.Port = ((IPEndPoint)listener.LocalEndpoint).Port;
+                Database = NpgsqlDataSource.Create(settings);
+            }
+
+            public NpgsqlDataSource Database { get; }
+
+            public async Task<bool> TryLoseResponse(int number, Func<Task> during)
+            {
+                responsesLeft = number;
+                await during();
+                return Interlocked.Exchange(ref responsesLeft, int.MaxValue) <= 0;
+            }
+
+            public void Dispose()
+            {
+                Database.Dispose();
+                listener.Dispose();
+            }
+
+            async Task Accept(int port)
+            {
+                while (true)
+                    _ = Forward(await listener.AcceptTcpClientAsync(), new TcpClient("127.0.0.1", port));
+            }
+
+            async Task Forward(TcpClient client, TcpClient server)
+            {
+                using (client)
+                using (server)
+                {
+                    _ = client.GetStream().CopyToAsync(server.GetStream());
+                    var buffer = new byte[65536];
+                    while (await server.GetStream().ReadAsync(buffer) is > 0 and var length)
+                    {
+                        // Each response ends with a ReadyForQuery message, however TCP splits or joins them.
+                        var count = buffer.AsSpan(0, length).Count("Z\0\0\0\u0005"u8);
+                        if (Interlocked.Add(ref responsesLeft, -count) is <= 0 and var left && left + count > 0)
+                            return;
+                        await client.GetStream().WriteAsync(buffer.AsMemory(0, length));
+                    }
+                }
+            }
+        }
         """;
+
+    // Sells one copy again and again, losing the first response, then the second, and so on. Lists the endings.
+    private const string LoseEachResponse = """"
+        class Product
+        {
+            public int Id { get; set; }
+            public int Stock { get; set; }
+        }
+
+        class ShopContext(NpgsqlDataSource database, bool retries) : DbContext
+        {
+            public DbSet<Book> Books => Set<Book>();
+            public DbSet<Product> Products => Set<Product>();
+            public DbSet<Order> Orders => Set<Order>();
+
+            protected override void OnConfiguring(DbContextOptionsBuilder options) =>
+                options.UseNpgsql(database, npgsql => _ = retries ? npgsql.EnableRetryOnFailure() : npgsql);
+        }
+
+        async Task<string> LoseEachResponse(Func<ShopContext, Order, Task<bool>> sell, int stock = 3, bool retries = true)
+        {
+            using var proxy = new LossyProxy(database);
+            await using var shop = new ShopContext(database, retries: false);
+            await shop.Database.ExecuteSqlRawAsync("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+            await shop.Database.EnsureCreatedAsync();
+            SortedSet<string> endings = [];
+            for (var (number, isLost) = (1, true); isLost; number++)
+            {
+                await database.CreateCommand($"""
+                    DELETE FROM "Orders"; DELETE FROM "Books"; DELETE FROM "Products";
+                    INSERT INTO "Books" ("Id", "Stock", "Version") VALUES (1, {stock}, 1);
+                    INSERT INTO "Products" ("Id", "Stock") VALUES (1, {stock});
+                    """).ExecuteNonQueryAsync();
+                await proxy.Database.CreateCommand("SELECT 1").ExecuteNonQueryAsync(); // Connects.
+                await using var db = new ShopContext(proxy.Database, retries);
+                var outcome = "throws";
+                isLost = await proxy.TryLoseResponse(number, async () =>
+                {
+                    try { outcome = await sell(db, new(Guid.NewGuid(), 1)) ? "sold" : "refused"; }
+                    catch (InvalidOperationException) { }
+                });
+                var taken = 2 * stock - shop.Books.Sum(b => b.Stock) - shop.Products.Sum(p => p.Stock);
+                endings.Add($"{outcome}, {taken} taken");
+            }
+            return string.Join("; ", endings);
+        }
+        """";
+
+    private const string ShopOrder = "int BookId) { public int ProductId => BookId; public int Quantity => 1; }";
+
+    private static string RetryLoop => ReaderSession.ListingOf("16-transactions.ipynb", "occ-text");
 
     [Fact]
     public async Task Retry_KeepsTheChangeTracker_Oversells() =>
@@ -56,36 +160,79 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
     }
 
     [Fact]
-    public async Task Retry_CommitResponseIsLost_TakesTwoCopiesForOneCustomer()
-    {
-        var result = await SellAsync(
-            lab.Source("ef-fix"),
-            LoseFirstCommitResponse,
-            "await RunSale(customers: 1, async (db, wait) => LoseFirstResponse(await ClearAndSellCopy(db, wait)))");
+    public async Task TrySellCopy_AnyResponseIsLost_TakesOneCopy() => Assert.Equal(
+        "sold, 1 taken / sold, 1 taken / sold, 1 taken",
+        await LoseResponsesAsync(RetryLoop, """
+            Task<bool> Sell(ShopContext db, Order order) => TrySellCopyAsync(db, order, default);
+            async Task<bool> SellAgainAfterAnError(ShopContext db, Order order)
+            {
+                try { return await Sell(db, order); }
+                catch (InvalidOperationException) { return await Sell(db, order); }
+            }
 
-        Assert.Equal("Sold: 1. In stock: 1.", result);
-    }
+            string.Join(" / ",
+                await LoseEachResponse(Sell),
+                await LoseEachResponse(Sell, stock: 1),
+                await LoseEachResponse(SellAgainAfterAnError, retries: false))
+            """));
 
     [Fact]
-    public async Task Retry_CommitResponseIsLostButTheOrderIdIsChecked_TakesOneCopy()
-    {
-        var result = await SellAsync(LoseFirstCommitResponse, """
-            await database.CreateCommand("CREATE TABLE orders (id uuid PRIMARY KEY)").ExecuteNonQueryAsync();
-            var orderId = Guid.NewGuid();
-            await RunSale(customers: 1, async (db, _) =>
+    public async Task TrySellCopy_WithoutTheOrder_TakesTwoCopies() => Assert.Equal(
+        "sold, 1 taken; sold, 2 taken",
+        await LoseResponsesAsync(
+            RetryLoop.Replace("db.Orders.Add(order);", "", StringComparison.Ordinal),
+            "await LoseEachResponse((db, order) => TrySellCopyAsync(db, order, default))"));
+
+    [Fact]
+    public async Task AtomicUpdate_AnyResponseIsLost_TakesOneCopyOnlyWithTheOrderAndTheStrategy() => Assert.Equal(
+        "sold, 1 taken; throws, 0 taken / sold, 1 taken / sold, 1 taken; sold, 2 taken / throws",
+        await LoseResponsesAsync(RetryLoop.Replace("int BookId);", ShopOrder, StringComparison.Ordinal), $$"""
+            {{Checkout("Checkout", level: "")}}
+            {{Checkout("SerializableCheckout", level: "IsolationLevel.Serializable")}}
+
+            Task<bool> SellWithoutSavepoints(ShopContext db, Order order)
             {
-                db.ChangeTracker.Clear();
-                if (await db.Database.SqlQuery<Guid>($"SELECT id FROM orders WHERE id = {orderId}").AnyAsync())
+                db.Database.AutoSavepointsEnabled = false;
+                return new SerializableCheckout(db).Place(order);
+            }
+
+            async Task<bool> SellOutsideTheStrategy(ShopContext db, Order order)
+            {
+                await using var transaction = await db.Database.BeginTransactionAsync(IsolationLevel.Serializable);
+                return await TrySellCopyAsync(db, order, default);
+            }
+
+            string.Join(" / ",
+                await LoseEachResponse((db, order) => new Checkout(db).Place(order)),
+                await LoseEachResponse(SellWithoutSavepoints),
+                await LoseEachResponse(async (ShopContext db, Order _) =>
+                    await db.Products.ExecuteUpdateAsync(s => s.SetProperty(p => p.Stock, p => p.Stock - 1)) > 0),
+                await SellOutsideTheStrategy(new(database, retries: true), new(Guid.NewGuid(), 1)).ContinueWith(sale =>
+                    $"{sale.Exception}".Contains("does not support user-initiated transactions") ? "throws" : "works"))
+            """));
+
+    // Chapter 16's two excerpts from the shop, with the shop's way of catching a repeat.
+    private static string Checkout(string name, string level) => $$"""
+        class {{name}}(ShopContext db)
+        {
+            public async Task<bool> Place(Order order)
+            {
+                try { return await TryReserveAsync(order); }
+                catch (DbUpdateException error) when (error.InnerException is PostgresException { TableName: "Orders" })
+                {
                     return true;
+                }
+            }
 
-                // SellCopy calls this inside its transaction.
-                Task SaveOrder() => db.Database.ExecuteSqlAsync($"INSERT INTO orders VALUES ({orderId})");
-                return LoseFirstResponse(await SellCopy(db, SaveOrder));
-            })
-            """);
+            {{ReaderSession.ListingOf("16-transactions.ipynb", "at-work")}}
+            {{ReaderSession.ListingOf("16-transactions.ipynb", "execution-strategy")
+                .Replace("BeginTransactionAsync(", $"BeginTransactionAsync({level}", StringComparison.Ordinal)}}
+        }
+        """;
 
-        Assert.Equal("Sold: 1. In stock: 2.", result);
-    }
+    private Task<string?> LoseResponsesAsync(string listing, string sales) => lab.RunOnPostgresAsync(string.Join(
+        '\n', "using System.ComponentModel.DataAnnotations;", "using Microsoft.EntityFrameworkCore;",
+        LossyProxy, listing, LoseEachResponse, sales));
 
     private Task<string?> SellAsync(params string[] cells) => lab.RunOnPostgresAsync(
         ["const int stock = 3;", lab.Source("ef-model"), lab.Source("ef-sell"), lab.Source("ef-sale"), .. cells]);

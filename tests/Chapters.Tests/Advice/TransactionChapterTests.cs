@@ -5,29 +5,6 @@ namespace Chapters.Tests.Advice;
 public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chapter)
     : IClassFixture<TransactionChapterTests.Chapter>
 {
-    // Messages are lost, repeated and late, and three crashes hit any of the nodes. One wallet in five can't pay.
-    private const string ListEndings = """
-        string.Join("; ", Enumerable.Range(1, 500).Select(seed =>
-        {
-            var link = new LinkOptions { Latency = Latency.LogNormal(10.Milliseconds, 1), Loss = 0.1, Duplication = 0.1 };
-            var sim = new Simulation((ulong)seed, new() { Link = link, Trace = false });
-            var canPay = seed % 5 != 0;
-            var (stock, wallet) = (new Participant(true), new Participant(canPay));
-            sim.AddNode("Stock", stock);
-            sim.AddNode("Wallets", wallet);
-            sim.AddNode("Coordinator", new Coordinator(CommitOrder, RecoverAfterCrash));
-            var random = sim.Random("crashes");
-            for (var crash = 0; crash < 3; crash++)
-            {
-                var (node, atMs) = (random.Pick<string>(["Coordinator", .. databases]), 200 * crash + 1 + random.Next(140));
-                sim.At(atMs.Milliseconds, () => sim.Faults.Crash(node));
-                sim.At((atMs + 50).Milliseconds, () => sim.Faults.Restart(node));
-            }
-            sim.RunUntil(10.Seconds);
-            return $"{stock.State} {wallet.State}{(canPay ? "" : " unpaid")}";
-        }).Distinct().Order())
-        """;
-
     [Fact]
     public async Task Buy_InARush_SellsExactlyTheStockAndNobodyGivesUp() =>
         Assert.Equal("3 17 0 0", await chapter.RunAsync("""
@@ -53,21 +30,130 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
             """));
     }
 
-    [Fact]
-    public async Task CommitOrder_UnderLossesAndCrashes_EndsTheSameInBothDatabases()
-    {
-        await chapter.RunCellsAsync("recovery");
+    // With a lost or repeated message, a copy may be taken without a sale. The text names that assumption.
+    [Theory]
+    [InlineData("", "sold + stock > 8 || stock < 0")]
+    [InlineData(", [.. lossy, FaultKind.Duplicate]", "sold + stock != 8 || stock < 0")]
+    public async Task BuyAndBuyAtomically_UnderUnstagedFaults_NeverOversell(string except, string isBroken) =>
+        Assert.Empty(await chapter.RunAsync($$"""
+            Unstaged.FailingSeeds({{Sweep.Of(300, 20)}}, 200.Milliseconds, faults =>
+            {
+                var sim = new Simulation(faults.Seed, new() { Trace = false });
+                using var server = new BookServer(copies: 8);
+                sim.AddNode("Database", server);
+                sim.AddNode("bystander", new Participant(true)); // The faults need two nodes.
+                var sold = 0;
+                foreach (var (i, start) in faults.CallTimes(12).Index())
+                {
+                    sim.AddClient($"customer {i}", async app =>
+                    {
+                        await app.Delay(start);
+                        var sale = i % 3 == 0 ? BuyAtomically(new(app), default) : Buy(new(app), default);
+                        try { if (await sale == "bought") sold++; }
+                        catch (TimeoutException) { }
+                    });
+                }
+                faults.Inject(sim, ["Database", "bystander"]{{except}});
+                sim.Run();
+                var stock = server.Load().Stock;
+                return {{isBroken}};
+            })
+            """) ?? "");
 
-        Assert.Equal("aborted aborted; aborted aborted unpaid; committed committed", await chapter.RunAsync(ListEndings));
+    [Fact]
+    public async Task CommitOrder_UnderUnstagedFaults_EndsTheSameInBothDatabases()
+    {
+        await chapter.RunCellsAsync("coordinator", "recovery");
+
+        Assert.Empty(await chapter.RunAsync($$"""
+            Unstaged.FailingSeeds({{Sweep.Of(2000, 200)}}, 200.Milliseconds, faults =>
+            {
+                var sim = new Simulation(faults.Seed, new() { Link = new() { Latency = 10.Milliseconds }, Trace = false });
+                var canPay = faults.Seed % 5 != 0;
+                var (stock, wallet) = (new Participant(true), new Participant(canPay));
+                sim.AddNode("Stock", stock);
+                sim.AddNode("Wallets", wallet);
+                sim.AddNode("Coordinator", new Coordinator(CommitOrder, RecoverAfterCrash));
+                faults.Inject(sim, ["Coordinator", .. databases]);
+                sim.RunUntil(10.Seconds);
+                return (stock.State, wallet.State, canPay)
+                    is not (("aborted", "aborted", _) or ("committed", "committed", true));
+            })
+            """) ?? "");
     }
 
-    [Fact]
-    public async Task Recovery_IgnoresTheLog_LetsTheDatabasesDisagree()
+    [Theory]
+    [InlineData("coordinator", "votes.All(", "votes.Any(", "committed +aborted")]
+    [InlineData("coordinator", "vote == \"yes\"", "vote != \"no\"", "committed +(aborted|working)")]
+    [InlineData("coordinator", "await coordinator.WriteLog", "_ = coordinator.WriteLog", "committed +aborted|aborted +committed")]
+    [InlineData("coordinator", "while (response", "if (response", "prepared")]
+    [InlineData("recovery", "coordinator.LoggedDecision ?? ", "", "committed +aborted")]
+    [InlineData("recovery", "?? \"abort\"", "?? \"commit\"", "committed +aborted")]
+    [Trait("Runs", "InFull")]
+    public async Task RandomFaults_WithARuleBroken_ShowsABadEnding(string cell, string before, string after, string row)
     {
-        await chapter.RunAsync(Change("recovery", "coordinator.LoggedDecision ?? ", ""));
+        string[] cells = ["coordinator", "recovery", "random-faults"];
 
-        Assert.Contains("committed aborted", await chapter.RunAsync(ListEndings));
+        var table = await chapter.RunAsync(
+            string.Join('\n', cells.Select(id => id == cell ? Change(id, before, after) : chapter.Source(id))));
+
+        Assert.Matches(row, table);
     }
+
+    [Theory]
+    [InlineData("occ-run", " AND Version = {book.Version}", "", "buy 2 of 3 copies, leaving 2")]
+    [InlineData("occ-run", "book.Version + 1", "book.Version", "buy 2 of 3 copies, leaving 2")]
+    [InlineData("hot-run", ", Version = Version + 1", "", "for 20 copies +([3-5][0-9]|2[1-9]) ")]
+    [InlineData("hot-run", " AND Stock > 0", "", "for 20 copies +([3-5][0-9]|2[1-9]) ")]
+    [Trait("Runs", "InFull")]
+    public async Task Checkout_WithARuleBroken_ShowsTooManySales(string cell, string before, string after, string result)
+    {
+        // The copies get other names, so that the other tests keep the chapter's code.
+        string[] names = cell == "occ-run" ? ["TryTakeCopy", "Buy"] : ["BuyAtomically", "RunMixedRush"];
+        var changed = names.Aggregate(
+            Change(cell, before, after), (text, name) => text.Replace(name, $"Broken{name}", StringComparison.Ordinal));
+
+        Assert.Matches(result, await chapter.RunAsync(changed));
+    }
+
+    [Theory]
+    [InlineData("return false;", "{ }", "writes cash commits")]
+    [InlineData(" && version.CommitNumber <= snapshot", "", "gets 130 euros")]
+    [Trait("Runs", "InFull")]
+    public async Task SnapshotStore_WithARuleBroken_ChangesThePicture(string before, string after, string result) =>
+        Assert.Contains(result, await chapter.RunAsync($"{Change("mvcc", before, after)}\n{chapter.Source("mvcc-run")}"
+            .Replace("SnapshotStore", "BrokenStore", StringComparison.Ordinal)));
+
+    // The text names the assumption that a global entry isn't lost.
+    [Theory]
+    [InlineData("", "false")]
+    [InlineData(", lossy", "true")]
+    [Trait("Runs", "InFull")]
+    public async Task OrderShard_UnderUnstagedFaults_EventuallyFindsEverySavedOrder(string except, string useGlobalIndex) =>
+        Assert.Empty(await chapter.RunAsync($$"""
+            Unstaged.FailingSeeds({{Sweep.Of(200, 20)}}, 200.Milliseconds, faults =>
+            {
+                var (sim, isMissing) = (new Simulation(faults.Seed, new() { Trace = false }), false);
+                var shards = ModuloPartitioner.Of(["a", "b", "c"]);
+                sim.AddNodes(shards.Nodes, _ => new OrderShard(shards));
+                foreach (var (i, start) in faults.CallTimes(10).Index())
+                {
+                    sim.AddClient($"customer {i}", async app =>
+                    {
+                        await app.Delay(start);
+                        try { await app.Call(shards.NodeFor(app.Name), new PlaceOrder($"book {i}")); }
+                        catch (TimeoutException) { return; }
+                        await app.Delay(1.Seconds);
+                        var shard = shards.NodeFor({{useGlobalIndex}} ? $"book {i}" : app.Name);
+                        if (!await app.Call<bool>(shard, new HasOrders($"book {i}", {{useGlobalIndex}})))
+                            isMissing = true;
+                    });
+                }
+                faults.Inject(sim, shards.Nodes{{except}});
+                sim.Run();
+                return isMissing;
+            })
+            """) ?? "");
 
     [Fact]
     public async Task SnapshotStore_OnRandomSchedules_AgreesWithTheLibrary() =>
@@ -112,9 +198,17 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
 
     public sealed class Chapter() : ReaderSession("16-transactions.ipynb")
     {
-        public override async ValueTask InitializeAsync() => await RunCellsAsync(
-            "setup", "lost-run", "write-skew-run", "connection", "database", "sale", "sale-results", "occ-run", "rush",
-            "stale-retry", "participant", "machine", "coordinator-log", "coordinator", "order", "dirty-run",
-            "read-skew-run", "mvcc", "levels", "hot-run", "lost-cycle", "explore");
+        public override async ValueTask InitializeAsync()
+        {
+            await RunCellsAsync(
+                "setup", "lost-run", "write-skew-run", "connection", "database", "sale", "sale-results", "occ-run",
+                "rush", "stale-retry", "participant", "machine", "coordinator-log", "coordinator", "order", "dirty-run",
+                "read-skew-run", "mvcc", "levels", "hot-run", "lost-cycle", "explore");
+            await RunAsync($"""
+                {Source("shard")}
+                {UnstagedFaults.Cell}
+                FaultKind[] lossy = [FaultKind.Partition, FaultKind.PartitionOneWay, FaultKind.Isolate, FaultKind.Crash];
+                """);
+        }
     }
 }

@@ -14,6 +14,7 @@ public sealed partial class EfCoreConcurrencyTests : IDisposable
 
     private readonly SqliteConnection _connection = new("Data Source=:memory:");
     private readonly List<string> _commands = [];
+    private readonly Order _order = new(Guid.NewGuid(), BookId: 1);
     private readonly ShopContext _db;
     private readonly ShopContext _rival;
 
@@ -26,6 +27,7 @@ public sealed partial class EfCoreConcurrencyTests : IDisposable
         (_db, _rival) = (new(options), new(options));
         _db.Database.ExecuteSqlRaw(Between(Cell("database"), "CREATE TABLE", "\"\"\""));
         _db.Database.ExecuteSqlRaw("INSERT INTO Books VALUES (1, 10, 1)");
+        _db.Database.ExecuteSqlRaw("CREATE TABLE Orders (Id TEXT PRIMARY KEY, BookId INTEGER)");
     }
 
     private static CancellationToken Cancellation => TestContext.Current.CancellationToken;
@@ -36,17 +38,33 @@ public sealed partial class EfCoreConcurrencyTests : IDisposable
         var source = Whitespace().Replace(Read(ThisFile), " ");
         var declarations = Between(Cell("occ-text"), "class Book", "```").Split("\n\n");
 
-        Assert.Equal(2, declarations.Length);
+        Assert.Equal(3, declarations.Length);
         Assert.All(declarations, declaration => Assert.Contains(Whitespace().Replace(declaration, " "), source));
     }
 
     [Fact]
     public async Task TrySellCopy_WithoutARival_SendsTheChapterUpdate()
     {
-        Assert.True(await TrySellCopyAsync(_db, 1, Cancellation));
+        Assert.True(await TrySellCopyAsync(_db, _order, Cancellation));
 
-        Assert.Equal(Normalize(Between(Cell("occ-run"), "UPDATE", "\"\"\"")) + " RETURNING 1;", Normalize(_commands[^1]));
+        Assert.Contains(Normalize(Between(Cell("occ-run"), "UPDATE", "\"\"\"")) + " RETURNING 1;", _commands.Select(Normalize));
         Assert.Equal((9, 2), Saved());
+    }
+
+    [Theory]
+    [InlineData(1)]
+    [InlineData(10)]
+    public async Task TrySellCopy_TheSameOrderCommitsFirst_SucceedsWithoutAnotherCopy(int copies)
+    {
+        _db.SavingChanges += (_, _) =>
+        {
+            SellToRival(copies);
+            _rival.Orders.Add(_order);
+            _rival.SaveChanges();
+        };
+
+        Assert.True(await TrySellCopyAsync(_db, _order, Cancellation));
+        Assert.Equal(10 - copies, Saved().Stock);
     }
 
     [Theory]
@@ -57,7 +75,7 @@ public sealed partial class EfCoreConcurrencyTests : IDisposable
     {
         SellToRivalBeforeEachSave(conflicts, copies);
 
-        Assert.Equal(isSold, await TrySellCopyAsync(_db, 1, Cancellation));
+        Assert.Equal(isSold, await TrySellCopyAsync(_db, _order, Cancellation));
         Assert.Equal(stock, Saved().Stock);
     }
 
@@ -66,7 +84,7 @@ public sealed partial class EfCoreConcurrencyTests : IDisposable
     {
         SellToRivalBeforeEachSave(conflicts: 5, copies: 1);
 
-        await Assert.ThrowsAsync<DbUpdateConcurrencyException>(() => TrySellCopyAsync(_db, 1, Cancellation));
+        await Assert.ThrowsAsync<DbUpdateConcurrencyException>(() => TrySellCopyAsync(_db, _order, Cancellation));
         Assert.Equal(5, Saved().Stock);
     }
 
@@ -117,7 +135,7 @@ public sealed partial class EfCoreConcurrencyTests : IDisposable
     {
         _db.SavingChanges += (_, _) => _rival.Books.ExecuteUpdate(s => s.SetProperty(b => b.Stock, b => b.Stock - 1));
 
-        Assert.True(await TrySellCopyAsync(_db, 1, Cancellation));
+        Assert.True(await TrySellCopyAsync(_db, _order, Cancellation));
         Assert.Equal(9, Saved().Stock);
     }
 
@@ -149,22 +167,25 @@ public sealed partial class EfCoreConcurrencyTests : IDisposable
         return File.ReadAllText(Path.Combine(root.FullName, path));
     }
 
-    private static async Task<bool> TrySellCopyAsync(ShopContext db, int bookId, CancellationToken cancellationToken)
+    private static async Task<bool> TrySellCopyAsync(ShopContext db, Order order, CancellationToken cancellationToken)
     {
         for (var attempt = 1; ; attempt++)
         {
             db.ChangeTracker.Clear(); // Forget what the last attempt read and changed.
-            var book = await db.Books.SingleAsync(b => b.Id == bookId, cancellationToken);
+            var book = await db.Books.SingleAsync(b => b.Id == order.BookId, cancellationToken);
+            if (await db.Orders.AnyAsync(o => o.Id == order.Id, cancellationToken))
+                return true; // An earlier attempt has already committed.
             if (book.Stock == 0)
                 return false;
             book.Stock--;
             book.Version++;
+            db.Orders.Add(order);
             try
             {
                 await db.SaveChangesAsync(cancellationToken);
                 return true;
             }
-            catch (DbUpdateConcurrencyException) when (attempt < 5)
+            catch (DbUpdateException) when (attempt < 5) // A newer version, or a duplicate order.
             {
                 await Task.Delay(Random.Shared.Next(10 << attempt), cancellationToken);
             }
@@ -214,8 +235,12 @@ public sealed partial class EfCoreConcurrencyTests : IDisposable
         public int Version { get; set; }
     }
 
+    private sealed record Order(Guid Id, int BookId);
+
     private sealed class ShopContext(DbContextOptions options) : DbContext(options)
     {
         public DbSet<Book> Books => Set<Book>();
+
+        public DbSet<Order> Orders => Set<Order>();
     }
 }
