@@ -14,10 +14,9 @@ public sealed class Ticket04
         world.Steps.Inject(mishap, step => step is { Actor: "Ann", IsChange: true });
 
         ann.Buy(purchase);
-        world.Settle();
 
-        world.Require(world.ChargesFor(purchase) <= 1, $"Ann was charged {world.ChargesFor(purchase)} times.");
         world.RequireBooksBalance(Ledgers.Money | Ledgers.Stock);
+        world.Require(world.ChargesFor(purchase) <= 1, $"Ann was charged {world.ChargesFor(purchase)} times.");
     });
 
     [Fact]

@@ -12,7 +12,6 @@ public sealed class Ticket05
         world.Steps.Inject(mishap, step => step.IsChange);
 
         ann.Buy(ann.NewPurchase());
-        world.Settle();
 
         world.RequireBooksBalance(Ledgers.Parcels);
     });

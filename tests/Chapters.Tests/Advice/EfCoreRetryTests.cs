@@ -187,14 +187,8 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
     public async Task AtomicUpdate_AnyResponseIsLost_TakesOneCopyOnlyWithTheOrderAndTheStrategy() => Assert.Equal(
         "sold, 1 taken; throws, 0 taken / sold, 1 taken / sold, 1 taken; sold, 2 taken / throws",
         await LoseResponsesAsync(RetryLoop.Replace("int BookId);", ShopOrder, StringComparison.Ordinal), $$"""
-            {{Checkout("Checkout", level: "")}}
+            {{Checkout("WithSavepoints", level: "").Replace("Enabled = false", "Enabled = true", StringComparison.Ordinal)}}
             {{Checkout("SerializableCheckout", level: "IsolationLevel.Serializable")}}
-
-            Task<bool> SellWithoutSavepoints(ShopContext db, Order order)
-            {
-                db.Database.AutoSavepointsEnabled = false;
-                return new SerializableCheckout(db).Place(order);
-            }
 
             async Task<bool> SellOutsideTheStrategy(ShopContext db, Order order)
             {
@@ -203,8 +197,8 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
             }
 
             string.Join(" / ",
-                await LoseEachResponse((db, order) => new Checkout(db).Place(order)),
-                await LoseEachResponse(SellWithoutSavepoints),
+                await LoseEachResponse((db, order) => new WithSavepoints(db).Place(order)),
+                await LoseEachResponse((db, order) => new SerializableCheckout(db).Place(order)),
                 await LoseEachResponse(async (ShopContext db, Order _) =>
                     await db.Products.ExecuteUpdateAsync(s => s.SetProperty(p => p.Stock, p => p.Stock - 1)) > 0),
                 await SellOutsideTheStrategy(new(database, retries: true), new(Guid.NewGuid(), 1)).ContinueWith(sale =>

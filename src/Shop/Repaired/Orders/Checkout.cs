@@ -76,6 +76,7 @@ public sealed class Checkout(ShopDb db, PaymentClient payments)
         db.Database.CreateExecutionStrategy().ExecuteAsync(async () =>
         {
             db.ChangeTracker.Clear();
+            db.Database.AutoSavepointsEnabled = false; // A failed release isn't retried.
             await using var transaction = await db.Database.BeginTransactionAsync();
             var shouldCommit = await work();
             if (shouldCommit)
