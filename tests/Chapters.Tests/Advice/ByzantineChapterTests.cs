@@ -5,6 +5,48 @@ namespace Chapters.Tests.Advice;
 public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
     : IClassFixture<ByzantineChapterTests.Chapter>
 {
+    // The commander repeats his order three times, and every message from the traitor says whatever it likes.
+    private const string BattleUnderFaults = """
+        FaultKind[] messageLoss = [FaultKind.Partition, FaultKind.PartitionOneWay, FaultKind.Isolate, FaultKind.Crash];
+
+        bool BreaksGuarantee(Unstaged faults, TimeSpan decideAt, params FaultKind[] except)
+        {
+            string[] names = ["Ann", "Bob", "Tom"];
+            var sim = new Simulation(faults.Seed, new() { Trace = false, Link = new() { Latency = 20.Milliseconds } });
+            var battle = new Battle(faults.Random.Pick(orders), faults.Random.Pick(["Commander", .. names]),
+                names.ToDictionary(me => me, me => new Lieutenant([.. names.Except([me])])));
+            foreach (var (name, lieutenant) in battle.Lieutenants)
+                sim.AddNode(name, lieutenant);
+            sim.Network.Install(message =>
+                message.From == battle.Traitor ? DeliveryDecision.Replace(faults.Random.Pick(orders)) : null);
+            sim.AddClient("Commander", async commander =>
+            {
+                foreach (var at in faults.CallTimes(3))
+                {
+                    await commander.Delay(at - commander.Now);
+                    Array.ForEach(names, name => commander.Send(name, battle.Order));
+                }
+            });
+            faults.Inject(sim, names, except);
+            sim.RunUntil(decideAt);
+            return !battle.HasAgreement || !battle.HasValidity;
+        }
+        """;
+
+    [Fact]
+    public async Task Lieutenants_UnderFaultsThatLoseNoMessage_KeepBothGuarantees() => Assert.Equal("", await chapter.RunAsync(
+        $"Unstaged.FailingSeeds({Sweep.Of(1_000)}, 1.Seconds, faults => BreaksGuarantee(faults, 1.Minutes, messageLoss))"));
+
+    [Theory]
+    [InlineData("decideAt: 1.Minutes")]
+    [InlineData("decideAt: 1100.Milliseconds, messageLoss")]
+    public async Task Lieutenants_WhenAMessageIsLostOrLate_FailAsTheTextWarns(string arguments)
+    {
+        Assert.NotEqual("", await chapter.RunAsync(
+            $"Unstaged.FailingSeeds(1_000, 1.Seconds, faults => BreaksGuarantee(faults, {arguments}))"));
+        Assert.Contains("assumes that no message from a loyal general is lost or still on its way", chapter.Source("byzantine"));
+    }
+
     [Theory]
     [InlineData("Ann Bob", "4 of 21")]
     [InlineData("Ann Bob Tom", "0 of 81")]
@@ -38,7 +80,32 @@ public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
 
     public sealed class Chapter() : ReaderSession("09-byzantine.ipynb")
     {
-        public override async ValueTask InitializeAsync() => await RunCellsAsync(
-            "setup", "lieutenant", "battle", "draw-general", "draw-battle", "envelope", "every-lie");
+        public override async ValueTask InitializeAsync()
+        {
+            await RunCellsAsync("setup", "lieutenant", "battle", "draw-general", "draw-battle", "envelope", "every-lie");
+            await RunAsync($"{UnstagedFaults.Cell}\n{BattleUnderFaults}");
+        }
+    }
+}
+
+/// <summary>A reader who breaks one of chapter 09's rules sees it fail. The edits need a session of their own.</summary>
+[Trait("Runs", "InFull")]
+public sealed class ByzantineBrokenRuleTests(ByzantineChapterTests.Chapter chapter)
+    : IClassFixture<ByzantineChapterTests.Chapter>
+{
+    private const string FourGenerals = "lieutenant battle draw-general draw-battle four-lies";
+
+    [Theory]
+    [InlineData("node.Send(other, order);", "{ }", FourGenerals, "Validity is violated")]
+    [InlineData("attackCount > senderCount / 2", "Heard[\"Commander\"] == Command.Attack", FourGenerals, "Agreement is violated")]
+    [InlineData("Crc32.HashToUInt32(Payload) == Checksum", "true", "envelope draw-hops hops", "(?s)accepts it.*accepts it")]
+    [InlineData(", Hash(fromPeer)]", "]", "signed-run signed-lies", "^[1-9] of 15")]
+    public async Task Experiment_WithARuleBroken_ShowsTheDamage(string rule, string broken, string cells, string expected)
+    {
+        string? shown = null;
+        foreach (var id in cells.Split(' '))
+            shown = await chapter.RunAsync(chapter.Source(id).Replace(rule, broken, StringComparison.Ordinal));
+
+        Assert.Matches(expected, shown);
     }
 }
