@@ -3,7 +3,7 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises;
 
-/// <summary>The total number of rights that one replica has given to another, in exercise 11.3.</summary>
+/// <summary>One transfer of rights from one replica to another, in exercise 11.3.</summary>
 /// <param name="From">The replica that gave up the rights.</param>
 /// <param name="To">The replica that received them.</param>
 /// <param name="Seats">The number of rights, each good for one seat.</param>
@@ -12,7 +12,7 @@ public sealed record SeatTransfer(string From, string To, int Seats);
 /// <summary>One replica's copy of a bounded counter, in exercise 11.3.</summary>
 /// <param name="Shares">The rights that each replica started with. A missing replica started with none.</param>
 /// <param name="Sold">The seats that each replica has sold. A missing replica has sold none.</param>
-/// <param name="Transfers">The transfers, with at most one entry per pair of replicas and direction.</param>
+/// <param name="Transfers">The transfers. Each is listed once, so two equal entries are two transfers.</param>
 public sealed record SeatLedger(
     IReadOnlyDictionary<string, int> Shares,
     IReadOnlyDictionary<string, int> Sold,
@@ -22,6 +22,11 @@ public sealed record SeatLedger(
 internal static class EscrowRights
 {
     private static readonly string[] Replicas = ["paris", "oslo", "tokyo", "lima"];
+
+    private static readonly SeatLedger RepeatedTransfers = new(
+        new Dictionary<string, int> { ["paris"] = 10, ["oslo"] = 10, ["tokyo"] = 10 },
+        new Dictionary<string, int> { ["paris"] = 11, ["tokyo"] = 3 },
+        [new("tokyo", "paris", 2), new("tokyo", "paris", 2), new("tokyo", "paris", 1)]);
 
     public static Exercise<Func<string, SeatLedger, int>, RightsCase, int> Make() => new(
         "11.3",
@@ -63,14 +68,16 @@ internal static class EscrowRights
                 one => one.Rights + one.Sold),
             new("Your function has the transfers backward. From loses the rights and To gains them.",
                 one => one.Share - one.Sold + one.Given - one.Received),
+            new("Your function counts two equal transfers once. Each entry is a separate transfer, so the giver would "
+                + "sell seats that it has already given away.",
+                one => (one with { Ledger = one.Ledger with { Transfers = [.. one.Ledger.Transfers.Distinct()] } }).Rights),
             new("Your function throws when a replica is missing from Shares or Sold. Use GetValueOrDefault(replica).")
                 { OnlyWhere = attempt => attempt.Error is KeyNotFoundException },
         ],
     };
 
     private static IEnumerable<RightsCase> CreateCases() =>
-        from seed in Enumerable.Range(0, 15)
-        let ledger = CreateLedger((ulong)seed, steps: 2 * seed)
+        from ledger in Enumerable.Range(0, 15).Select(seed => CreateLedger((ulong)seed, steps: 2 * seed)).Append(RepeatedTransfers)
         from replica in Replicas
         select new RightsCase(replica, ledger);
 

@@ -37,7 +37,7 @@ internal sealed class ProfileMerge : IMergeSpecification<Profile>
     {
         Cases = [new ProfileMerge()],
         Describe = _ => "scenarios of updates and merges on three replicas",
-        Ask = (answer, type, input) => MergeSearch.Check(type, input.Count(answer)),
+        Ask = (answer, type, input) => type.Check(input.Count(answer)),
         Right = _ => new Finding("the latest write to each field"),
         WhenSolved = $"{MergeSearch.Coverage} Concurrent edits to different fields both survive.",
     };
@@ -72,6 +72,12 @@ internal sealed class ProfileMerge : IMergeSpecification<Profile>
 
     public string FormatUpdate(ReplicaUpdate update) =>
         update.IsRemoval ? $"deletes {update.Key}" : $"sets {update.Key} to {ValueOf(update)}";
+
+    private Finding Check(Func<Profile, Profile, Profile> merge)
+    {
+        var found = MergeSearch.Check(this, merge);
+        return found.Mistake is null ? HashTieBreakers.Find(merge) ?? found : found;
+    }
 
     private static MergeFailure? JudgeField(Profile state, string field, IReadOnlyList<ReplicaUpdate> history)
     {

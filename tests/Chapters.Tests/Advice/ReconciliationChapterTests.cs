@@ -5,45 +5,124 @@ namespace Chapters.Tests.Advice;
 public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapter chapter)
     : IClassFixture<ReconciliationChapterTests.Chapter>
 {
-    // Random edits during a partition. An add must survive unless a removal saw it on its own replica.
-    private const string CountWrongCarts = """
-        Enumerable.Range(1, 50).Count(seed =>
+    private const string TypesUnderFaults = """
+        // Makes 60 updates in random cities, and returns the states once gossip has had time to finish.
+        List<T> GossipUnderFaults<T>(Unstaged faults, T initial, Func<T, T, T> merge, Func<T, string, T> update,
+            bool isAtomic = true, bool losesState = false)
         {
-            var (sim, replicas) = StartCluster(ORSet.Empty, (mine, theirs) => mine.Merge(theirs),
-                new FaultPeriod("cut off", 0.3, 0.8), ["tokyo"], seed: (ulong)seed);
-            var random = sim.Random("edits");
-            HashSet<Addition> expected = [];
-            for (var tag = 1; tag <= 20; tag++)
+            var (sim, replicas) = StartCluster(initial, merge, new("none", 0, 1), cutOff: [], seed: faults.Seed);
+            faults.Inject(sim, cities);
+
+            // A replica sends from a client of its own, and only faults of the links apply to a client.
+            faults.Inject(sim, [.. cities.Select(city => $"{city} gossip"), .. cities],
+                [.. Enum.GetValues<FaultKind>().Except([FaultKind.Partition, FaultKind.PartitionOneWay, FaultKind.Hold])]);
+            foreach (var at in faults.CallTimes(60))
             {
-                var (replica, item) = (replicas[random.Pick(cities)], random.Pick(["book", "pen", "lamp"]));
-                if (random.Chance(0.4))
+                var city = faults.Random.Pick(cities);
+                sim.At(at, () =>
                 {
-                    expected.Add(new(item, tag));
-                    replica.State = replica.State.Add(item, tag);
-                }
-                else
-                {
-                    expected.RemoveWhere(add => add.Item == item && replica.State.Adds.Contains(add));
-                    replica.State = replica.State.Remove(item);
-                }
-                sim.RunFor(50.Milliseconds);
+                    var updated = update(replicas[city].State, city);
+                    if (isAtomic)
+                        replicas[city].State = updated;
+                    else
+                        sim.At(at + 2.Milliseconds, () => replicas[city].State = updated);
+                });
             }
-            sim.RunFor(1.Seconds);
-            return replicas.Values.Any(replica => !replica.State.Items.SetEquals(expected.Select(add => add.Item)));
-        })
+            if (losesState)
+                sim.At(1.Seconds, () => replicas["paris"].State = initial);
+            sim.RunFor(4.Seconds);
+            return [.. replicas.Values.Select(replica => replica.State)];
+        }
+
+        bool MiscountsViews(Unstaged faults, bool isAtomic = true, bool losesState = false) => GossipUnderFaults(
+                faults, GCounter.Zero, (mine, theirs) => mine.Merge(theirs), (views, city) => views.Increment(city),
+                isAtomic, losesState)
+            .Any(views => views.Total != 60);
+
+        bool MiscountsStock(Unstaged faults)
+        {
+            var expected = 0;
+            PNCounter Update(PNCounter stock, string city)
+            {
+                var change = faults.Random.Pick([1, -1]);
+                expected += change;
+                return change > 0 ? stock.Increment(city) : stock.Decrement(city);
+            }
+            return GossipUnderFaults(faults, new PNCounter(GCounter.Zero, GCounter.Zero), (mine, theirs) => mine.Merge(theirs), Update)
+                .Any(stock => stock.Value != expected);
+        }
+
+        // An add must survive unless a removal saw it on its own replica.
+        bool GetsCartWrong(Unstaged faults)
+        {
+            var (expected, tag) = (new HashSet<Addition>(), 0);
+            ORSet Edit(ORSet cart, string city)
+            {
+                var item = faults.Random.Pick(["book", "pen", "lamp"]);
+                if (faults.Random.Chance(0.4))
+                {
+                    expected.Add(new(item, ++tag));
+                    return cart.Add(item, tag);
+                }
+                expected.RemoveWhere(add => add.Item == item && cart.Adds.Contains(add));
+                return cart.Remove(item);
+            }
+            return GossipUnderFaults(faults, ORSet.Empty, (mine, theirs) => mine.Merge(theirs), Edit)
+                .Any(cart => !cart.Items.SetEquals(expected.Select(add => add.Item)));
+        }
+
+        bool Oversells(Unstaged faults, bool isAtomic = true, bool losesState = false)
+        {
+            var confirmations = 0;
+            GCounter Sell(GCounter sold, string city)
+            {
+                var after = TrySellFromShare(sold, city);
+                confirmations += after.Total - sold.Total;
+                return after;
+            }
+            GossipUnderFaults(faults, GCounter.Zero, (mine, theirs) => mine.Merge(theirs), Sell, isAtomic, losesState);
+            return confirmations > 30;
+        }
+
+        // This replica sends each state once, so the text says that it needs every message to arrive.
+        bool Diverges(Unstaged faults)
+        {
+            var sim = new Simulation(faults.Seed, new() { Trace = false, Link = new() { Latency = 20.Milliseconds } });
+            Dictionary<string, ORSetReplica> replicas = [];
+            sim.AddNodes(cities, peers => replicas[peers.Me] = new(peers));
+            faults.Inject(sim, cities, FaultKind.Partition, FaultKind.PartitionOneWay, FaultKind.Isolate, FaultKind.Crash);
+            sim.AddClient("ann", async ann =>
+            {
+                foreach (var at in faults.CallTimes(30))
+                {
+                    await ann.Delay(at - ann.Now);
+                    ann.Send(ann.Random.Pick(cities), new Edit(ann.Random.Pick(["add", "remove"]), ann.Random.Pick(["book", "pen"])));
+                }
+            });
+            sim.RunFor(1.Minutes);
+            return replicas.Values.DistinctBy(replica => $"{replica}").Count() > 1;
+        }
         """;
 
-    [Fact]
-    public async Task GCounter_DespiteLossesDuplicatesAndAPartition_CountsEveryViewOnce() =>
-        Assert.Equal("ends at 120 of 120", await chapter.RunAsync("""
-            string.Join(';', Enumerable.Range(1, 50).Select(seed => CountViews("", GCounter.Zero,
-                (counter, city) => counter.Increment(city), (mine, theirs) => mine.Merge(theirs),
-                counter => counter.Total, loss: 0.2, (ulong)seed).Outcome).Distinct())
-            """));
+    [Theory]
+    [InlineData("MiscountsViews")]
+    [InlineData("MiscountsStock")]
+    [InlineData("GetsCartWrong")]
+    [InlineData("Oversells")]
+    [InlineData("Diverges")]
+    public async Task Type_UnderUnstagedFaults_KeepsItsGuarantee(string breaksGuarantee) => Assert.Equal(
+        "", await chapter.RunAsync($"Unstaged.FailingSeeds({Sweep.Of(100)}, 2.Seconds, faults => {breaksGuarantee}(faults))"));
 
-    [Fact]
-    public async Task ORSet_AfterRandomEdits_HoldsExactlyTheAddsThatNoRemovalObserved() =>
-        Assert.Equal("0", await chapter.RunAsync(CountWrongCarts));
+    [Theory]
+    [InlineData("MiscountsViews(faults, isAtomic: false)", "gossip-text", "applies its updates and merges one at a time")]
+    [InlineData("MiscountsViews(faults, losesState: true)", "gossip-text", "never loses its state")]
+    [InlineData("Oversells(faults, isAtomic: false)", "escrow-why", "the check and the increment are one atomic step")]
+    [InlineData("Oversells(faults, losesState: true)", "escrow-why", "on disk before the sale is confirmed")]
+    public async Task Type_WithoutAnAssumption_FailsAsTheTextWarns(string breaksGuarantee, string cell, string assumption)
+    {
+        Assert.NotEqual("", await chapter.RunAsync($"Unstaged.FailingSeeds(100, 2.Seconds, faults => {breaksGuarantee})"));
+        Assert.Contains(assumption, chapter.Source(cell));
+    }
 
     [Theory]
     [InlineData("TrySell", "30")]
@@ -60,14 +139,55 @@ public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapte
     public async Task Escrow_WithTheSharesInThePrompt_SellsEverySeat()
     {
         await chapter.RunAsync("""(shares["paris"], shares["oslo"], shares["tokyo"]) = (18, 9, 3);""");
+        var shown = await chapter.RunAsync(chapter.Source("escrow-chart"));
+        await chapter.RunAsync("""shares["paris"] = shares["oslo"] = shares["tokyo"] = 10;""");
 
-        Assert.Contains("sells 30 seats", await chapter.RunAsync(chapter.Source("escrow-chart")));
+        Assert.Contains("sells 30 seats", shown);
     }
 
     public sealed class Chapter() : ReaderSession("11-reconciliation.ipynb")
     {
-        public override async ValueTask InitializeAsync() => await RunCellsAsync(
-            "setup", "system", "fork", "counters", "draw-counters", "gossip", "cluster", "count-views", "orset",
-            "draw-seats", "last-seat", "escrow", "sale");
+        public override async ValueTask InitializeAsync()
+        {
+            await RunCellsAsync(
+                "setup", "system", "fork", "counters", "draw-counters", "gossip", "cluster", "count-views", "orset",
+                "draw-seats", "last-seat", "escrow", "sale", "pn-counter", "explore-forwarding", "explore-crdt");
+            await RunAsync($"{UnstagedFaults.Cell}\n{TypesUnderFaults}");
+        }
+    }
+}
+
+/// <summary>A reader who breaks one of chapter 11's rules sees it fail. The edits need a session of their own.</summary>
+[Trait("Runs", "InFull")]
+public sealed class ReconciliationBrokenRuleTests(ReconciliationBrokenRuleTests.Chapter chapter)
+    : IClassFixture<ReconciliationBrokenRuleTests.Chapter>
+{
+    private const string Views = "counters gossip cluster count-views views-chart";
+    private const string Carts = "orset draw-sets orset-fork";
+    private const string Seats = "counters draw-counters gossip cluster draw-seats last-seat escrow sale escrow-chart";
+    private const string Miscounted = "G-Counter: ends at (?!120 )";
+
+    [Theory]
+    [InlineData("counts[me] = CountOf(me)", "counts[\"all\"] = CountOf(\"all\")", Views, Miscounted)]
+    [InlineData("Math.Max(CountOf(replica), count)", "count", Views, Miscounted)]
+    [InlineData("Math.Max(CountOf(replica), count)", "(CountOf(replica) + count) / 2", Views, Miscounted)]
+    [InlineData("State = merge(State, (T)message.Body)", "State = (T)message.Body", Views, Miscounted)]
+    [InlineData("[.. Tombstones, .. other.Tombstones]", "[.. Tombstones]", Carts, "The replicas disagree")]
+    [InlineData("[.. Adds, .. other.Adds]", "[.. Adds]", Carts, "The replicas disagree")]
+    [InlineData("Tombstones = [.. Tombstones, .. observed]", "Adds = [.. Adds.Except(observed)]", Carts, "cart: book, lamp, pen")]
+    [InlineData("new(item, tag)", "new(item, 0)", $"{Carts} orset-run", "The merged cart: pen")]
+    [InlineData("sold.CountOf(me) < shares[me]", "sold.Total < 30", Seats, "Escrow: sells 46 seats")]
+    public async Task Experiment_WithARuleBroken_ShowsTheDamage(string rule, string broken, string cells, string expected)
+    {
+        string? shown = null;
+        foreach (var id in cells.Split(' '))
+            shown = await chapter.RunAsync(chapter.Source(id).Replace(rule, broken, StringComparison.Ordinal));
+
+        Assert.Matches(expected, shown);
+    }
+
+    public sealed class Chapter() : ReaderSession("11-reconciliation.ipynb")
+    {
+        public override async ValueTask InitializeAsync() => await RunCellsAsync("setup", "system", "fork");
     }
 }

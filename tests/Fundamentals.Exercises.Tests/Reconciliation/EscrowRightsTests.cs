@@ -1,6 +1,6 @@
 namespace Fundamentals.Exercises.Tests.Reconciliation;
 
-public sealed class EscrowRightsTests() : AnswerTests<Func<string, SeatLedger, int>>(Chapter11.EscrowRights, cases: 60)
+public sealed class EscrowRightsTests() : AnswerTests<Func<string, SeatLedger, int>>(Chapter11.EscrowRights, cases: 64)
 {
     protected override Answers RightAnswers =>
     [
@@ -18,6 +18,13 @@ public sealed class EscrowRightsTests() : AnswerTests<Func<string, SeatLedger, i
             + ledger.Transfers.Sum(transfer => NetGain(replica, transfer))),
         ("all transfers to and from it", (replica, ledger) => CountUnsold(replica, ledger)
             + ledger.Transfers.Select(transfer => NetGain(replica, transfer)).FirstOrDefault(gain => gain != 0)),
+        ("two equal transfers once … tokyo → paris: 2, tokyo → paris: 2", (replica, ledger) =>
+            CountUnsold(replica, ledger) + ledger.Transfers.Distinct().Sum(transfer => NetGain(replica, transfer))),
+        ("all transfers to and from it", (replica, ledger) => CountUnsold(replica, ledger)
+            + ledger.Transfers.DistinctBy(each => (each.From, each.To)).Sum(each => NetGain(replica, each))),
+        ("all unsold seats", (_, ledger) => ledger.Shares.Values.Sum() - ledger.Sold.Values.Sum()),
+        ("rights that the replica gave away", (replica, ledger) =>
+            CountUnsold(replica, ledger) + ledger.Transfers.Sum(transfer => Math.Max(0, NetGain(replica, transfer)))),
         ("its own share", (_, _) => 0),
     ];
 

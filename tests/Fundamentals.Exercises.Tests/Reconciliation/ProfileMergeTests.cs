@@ -1,3 +1,5 @@
+using System.IO.Hashing;
+using System.Text;
 using Profile = System.Collections.Generic.IReadOnlyDictionary<string, Fundamentals.Exercises.FieldWrite>;
 
 namespace Fundamentals.Exercises.Tests.Reconciliation;
@@ -11,6 +13,7 @@ public sealed class ProfileMergeTests()
         PerField(writes => writes.OrderByDescending(write => write.Timestamp).ThenBy(write => write.Replica).First()),
         PerField(writes => writes.MaxBy(write => (write.Timestamp, write.Value))),
         PerField(writes => writes.MaxBy(write => (write.Timestamp, write.Value is null, write.Replica))),
+        PerField(writes => writes.MaxBy(write => (write.Timestamp, XxHash32.HashToUInt32(Encoding.UTF8.GetBytes(write.Replica))))),
     ];
 
     protected override Replies WrongAnswers =>
@@ -31,6 +34,9 @@ public sealed class ProfileMergeTests()
             PerField(writes => writes.MaxBy(write => (write.Value is null, write.Timestamp, write.Replica)))),
         ("isn't associative … (4) ", PerField(writes => writes.Aggregate((a, b) =>
             (a.Timestamp == b.Timestamp ? BeatsInACycle(a, b) : a.Timestamp > b.Timestamp) ? a : b))),
+        ("breaks ties by hash code", PerField(writes =>
+            writes.MaxBy(write => (write.Timestamp, StringComparer.Ordinal.GetHashCode(write.Replica))))),
+        ("breaks ties by hash code", PerField(writes => writes.MinBy(write => (-write.Timestamp, write.GetHashCode())))),
         ("threw KeyNotFoundException … (2) paris merges tokyo's state,", (mine, theirs) =>
             mine.ToDictionary(entry => entry.Key, entry => theirs[entry.Key])),
         ("returned null", (_, _) => null!),
