@@ -15,7 +15,9 @@ public static class Chapter17
     /// <summary>Gets exercise 17.4. The function returns a shop that meets all its targets.</summary>
     public static Exercise<Func<ShopDesign>> WholeShop { get; } = DesignExercises.WholeShop();
 
-    /// <summary>Gets exercise 17.5. The function reserves, charges and records an order, and may crash at any step.</summary>
+    /// <summary>
+    /// Gets exercise 17.5. The function reserves, charges and records an order, and may crash or time out at any step.
+    /// </summary>
     public static Exercise<Func<CheckoutServer, string, Task>> Checkout { get; } = CrashProofCheckout.Make();
 
     /// <summary>Gets all exercises, in order.</summary>

@@ -12,73 +12,68 @@ internal static class CrashProofCheckout
         "A checkout that survives any crash",
         nudge: "The recovery job finds only pending orders. Which calls must therefore happen while the order is pending?",
         idea: "Insert the pending order first and set its final status last. In between, reserve, charge only if that "
-            + "worked, and release the copy if the card is declined. Return early if the order is no longer pending.",
+            + "worked, and release the copy if the card is declined. Return early if the order is no longer pending. "
+            + "Let a TimeoutException end the request, because the job will finish the order.",
         nearly: "After the insert and the early return: var isPaid = await shop.TryReserveStockAsync(orderId) && await "
             + "shop.ChargeCardAsync(orderId, orderId); if (!isPaid) release the stock; then set Paid or Canceled.")
     {
         Cases =
         [
-            new(), new(IsDeclined: true), new(IsSoldOut: true),
+            new(), new(IsDeclined: true), new(IsSoldOut: true), new(IsLastCopy: true),
             new(ClicksAgain: true), new(IsDeclined: true, ClicksAgain: true), new(IsSoldOut: true, ClicksAgain: true),
         ],
         Ask = (answer, situation, _) => Judge(answer, situation),
         Right = _ => new(Expected),
-        WhenSolved = "Wherever it crashes, the ledger, the provider and the stock end up in agreement.",
+        WhenSolved = "Wherever it crashes or times out, the ledger, the provider and the stock end up in agreement.",
     };
 
     private static Finding Judge(Func<CheckoutServer, string, Task> checkout, CheckoutCase situation)
     {
-        // The first two servers each crash before every step in turn, after a run in which they don't crash.
-        var (clean, cleanServers) = Play(checkout, situation, "order 7", null, null);
-        if (clean.Keys.Overlaps(Play(checkout, situation, "order 8", null, null).Run.Keys))
-            return new("the same key for two orders", "Only the first order would be charged. Derive the key from its ID.");
-        foreach (var first in CrashPointsOf(cleanServers[0]))
-        {
-            foreach (var second in CrashPointsOf(Play(checkout, situation, "order 7", first, null).Servers[1]))
+        CheckoutPlay Play(params CheckoutFault?[] faults) => CheckoutPlay.Of(checkout, situation, CheckoutKeys.Order, faults);
+
+        // The first two servers each meet every fault at every step. Faults that leave the same state have the same future.
+        var failed = (
+            from first in FaultsOf(Play([null]).Servers[0]).DistinctBy(fault => Play(fault).State)
+            from second in FaultsOf(Play(first, null).Servers[1])
+            orderby second is not null // A story with one fault is easier to follow.
+            let play = Play(first, second, null)
+            let mistake = FindMistake(play, mustSell: first is null && !situation.IsDeclined && !situation.IsSoldOut)
+            where mistake is not null
+            select new Finding($"{play.Run}, {(play.Run.IsReserved ? "1 copy" : "no copy")} reserved", mistake)
             {
-                var (run, servers) = Play(checkout, situation, "order 7", first, second);
-                if (FindMistake(run, mustSell: first is null && !situation.IsDeclined && !situation.IsSoldOut) is not { } mistake)
-                    continue;
-                var story = $"{situation}. Checkout: {Tell(servers[0])}. "
-                    + $"{(situation.ClicksAgain ? "Second click" : "Job")}: {Tell(servers[1])}. Next job: {Tell(servers[2])}.";
-                return new($"{run}, {(run.IsReserved ? "1 copy" : "no copy")} reserved", mistake)
-                {
-                    Counterexample = (story, Expected),
-                };
-            }
-        }
-
-        return new("all in agreement");
+                Counterexample = (play.Story, Expected),
+            }).FirstOrDefault();
+        var otherOrder = CheckoutPlay.Of(checkout, situation, CheckoutKeys.OtherOrder, [null]);
+        return failed ?? CheckoutKeys.Judge(Play([null]).Run.Keys, otherOrder.Run.Keys) ?? new("all in agreement");
     }
 
-    private static IEnumerable<int?> CrashPointsOf(CheckoutServer server) =>
-        [null, .. Enumerable.Range(1, server.Steps.Count).Select(step => (int?)step)];
+    private static IEnumerable<CheckoutFault?> FaultsOf(CheckoutServer server) =>
+    [
+        null,
+        .. from kind in Enum.GetValues<CheckoutFaultKind>()
+           from step in Enumerable.Range(1, server.Steps.Count)
+           select new CheckoutFault(kind, step),
+    ];
 
-    private static (CheckoutRun Run, CheckoutServer[] Servers) Play(
-        Func<CheckoutServer, string, Task> checkout, CheckoutCase situation, string orderId, int? firstCrash, int? secondCrash)
+    private static string? FindMistake(CheckoutPlay play, bool mustSell)
     {
-        var run = new CheckoutRun(orderId) { IsDeclined = situation.IsDeclined, IsSoldOut = situation.IsSoldOut };
-        Task ClickAsync(CheckoutServer server) => checkout(server, orderId);
-        async Task RecoverAsync(CheckoutServer server)
+        var mistake = FindDisagreement(play.Run, mustSell);
+        if (mistake is not null && play.Servers.Exists(server => server.HasParallelCalls))
+            return $"{mistake} Await each call before you start the next, because either of two parallel calls can arrive alone.";
+        if (mistake is not null && play.Servers.Exists(server => server.HasTimedOut))
         {
-            foreach (var pending in await server.ListPendingOrdersAsync())
-                await checkout(server, pending);
+            return $"{mistake} A call that times out may or may not have worked, so don't decide anything in a catch or "
+                + "finally block. Repeat the call, or leave the order pending for the job.";
         }
 
-        return (run,
-        [
-            run.Run("The checkout", firstCrash, ClickAsync),
-            run.Run("Its repeat", secondCrash, situation.ClicksAgain ? ClickAsync : RecoverAsync),
-            run.Run("The recovery job", crashBeforeStep: null, RecoverAsync),
-        ]);
+        return mistake;
     }
 
-    private static string Tell(CheckoutServer server) => string.Join(", ", server.HasCrashed
-        ? [.. server.Steps.SkipLast(1), $"CRASH before {server.Steps[^1]}"]
-        : server.Steps.DefaultIfEmpty("no calls"));
-
-    private static string? FindMistake(CheckoutRun run, bool mustSell) => run switch
+    private static string? FindDisagreement(CheckoutRun run, bool mustSell) => run switch
     {
+        { Charges: > 1, HasForgottenKeys: true, Keys.Count: 1 } =>
+            "A late second click charges a paid order again, because the provider has forgotten its key by then. Leave "
+            + "an order alone if it's already finished.",
         { Charges: > 1 } => "The card is charged more than once. Send the same idempotency key on every attempt.",
         { Status: null, Charges: 1 } => "The card is charged, but there is no order. Record the intent before you charge.",
         { Status: null, IsReserved: true } =>
@@ -89,6 +84,9 @@ internal static class CrashProofCheckout
         { Charges: 1, IsSoldOut: true } => "The customer pays for a book that is sold out. Charge only once you hold a copy.",
         { Status: OrderState.Paid, IsReserved: false } =>
             "The order is paid, but holds no copy. Reserve one before you charge, and keep it.",
+        { Status: OrderState.Canceled, Charges: 1, HasLostLastCopy: true } =>
+            "The card was charged, but your code released the copy and another customer took it. A pending order may "
+            + "have been charged already, so release its copy only once you know that it wasn't.",
         { Status: OrderState.Canceled, Charges: 1 } =>
             "The order is canceled, but the card was charged. A pending order may have been charged already.",
         { Status: OrderState.Canceled, IsReserved: true } =>
@@ -97,11 +95,4 @@ internal static class CrashProofCheckout
         { Status: not OrderState.Paid } when mustSell => "Nothing went wrong, so this order should have been paid.",
         _ => null,
     };
-}
-
-internal sealed record CheckoutCase(bool IsDeclined = false, bool IsSoldOut = false, bool ClicksAgain = false)
-{
-    public override string ToString() =>
-        (IsDeclined ? "The card is declined" : IsSoldOut ? "The book is sold out" : "The card is good")
-        + (ClicksAgain ? ", and the customer clicks twice" : "");
 }

@@ -12,9 +12,9 @@ internal static class DesignExercises
         "Stock that survives a partition",
         [
             "Which requests have to reach the leader, and which could Frankfurt answer while it is cut off?",
-            "Only reservations need the leader. Replicate them before acknowledging, read locally, and keep retrying "
-                + "until a new leader is in place.",
-            "Use Raft with ReadFrom.LocalReplica, 5 retries and a backoff of 100 ms, and no fallback.",
+            "Only reservations need the leader. Replicate them before acknowledging, read locally, and retry "
+                + "a couple of times, which is enough to outlast an election.",
+            "Use Raft with ReadFrom.LocalReplica, 2 retries and a backoff of 100 ms, and no fallback.",
         ],
         "Reservations go through one leader, and everything else stays in the region.",
         new(ShopService.Stock, Never.LoseWrite | Never.Oversell, ShopIncident.Partition, Availability: 0.96),
@@ -57,10 +57,10 @@ internal static class DesignExercises
         "17.4",
         "The whole shop",
         nudge: "Which two services must wait for a second region before they confirm a write? Must their reads wait too?",
-        idea: "Stock and payments must, and the other two can work locally. Then keep those two answering during an "
-            + "election, with local reads and more retries.",
+        idea: "Stock and payments must, and the other two can work locally. Then let those two read locally, so that a "
+            + "region which can't reach the leader still answers reads.",
         nearly: "Start from ShopDesign.AllLocal, and take Stock and Payments from AllRaft, each with "
-            + "Reads = ReadFrom.LocalReplica and Retries = 5.")
+            + "Reads = ReadFrom.LocalReplica.")
     {
         Cases = [1701, 1702],
         Describe = seed => $"Scorecard.Of(your design, seed: {seed})",
@@ -91,8 +91,11 @@ internal static class DesignExercises
         mistake ??= card switch
         {
             _ when cartP99Ms > 20 => "Carts are too slow. Does any of their invariants need a trip to another region?",
+            { Availability: < 0.975 } when design.Feed.IsOnlyInFrankfurt =>
+                "Too many requests fail. The feed has no database left once Frankfurt is destroyed, and a cache only "
+                + "postpones that outage. Give it a replica in another region.",
             { Availability: < 0.975 } => "Too many requests fail. ByIncident() shows where. Could reads stay in their "
-                + "region, and could retries outlast an election?",
+                + "region, and does every service retry?",
             { Cost.Total: > 1400 } => "The shop costs too much. Which queues, caches or monitors could it do without?",
             _ => null,
         };

@@ -12,6 +12,94 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
             select CheckoutRun.Of(Checkout, step, RecoverPendingOrders, isDeclined))
         """;
 
+    // A stand-in for CheckoutServer whose ledger and provider are nodes that a nemesis can reach.
+    private const string FaultyShop = """
+        class CallHandler : IStateMachine
+        {
+            public void Receive(INode node, Message message) => node.Reply(message, ((Func<object>)message.Body)());
+        }
+
+        class FaultyShop(Unstaged faults, TimeSpan keyLifetime)
+        {
+            public Dictionary<string, OrderState> Orders { get; } = [];
+            public List<string> Charges { get; } = [];
+            readonly Dictionary<string, (bool IsApproved, TimeSpan Expiry)> keys = [];
+
+            public bool Charge(string orderId, string? key, TimeSpan now)
+            {
+                if (key is not null && keys.TryGetValue(key, out var known) && now < known.Expiry)
+                    return known.IsApproved;
+                var isApproved = faults.Random.Chance(0.7);
+                if (isApproved)
+                    Charges.Add(orderId);
+                keys[key ?? ""] = (isApproved, now + keyLifetime);
+                return isApproved;
+            }
+
+            public bool Disagrees(string orderId) => Orders.TryGetValue(orderId, out var status) && status == OrderState.Pending
+                || Charges.Count(charged => charged == orderId) != (status == OrderState.Paid ? 1 : 0);
+        }
+
+        class FaultyServer(FaultyShop shop, Client client)
+        {
+            public Task<OrderState> InsertOrderIfMissingAsync(string orderId, OrderState status) =>
+                CallAsync<OrderState>("ledger", () => shop.Orders[orderId] = shop.Orders.GetValueOrDefault(orderId, status));
+            public Task SetOrderStatusAsync(string orderId, OrderState status) =>
+                CallAsync<OrderState>("ledger", () => shop.Orders[orderId] = status);
+            public Task<string[]> ListPendingOrdersAsync() => CallAsync<string[]>("ledger", () =>
+                shop.Orders.Where(order => order.Value == OrderState.Pending).Select(order => order.Key).ToArray());
+            public Task<bool> ChargeCardAsync(string orderId, string? idempotencyKey) =>
+                CallAsync<bool>("provider", () => shop.Charge(orderId, idempotencyKey, client.Now));
+
+            // One call in ten is given up at once, as if the server had crashed with the request in flight.
+            Task<T> CallAsync<T>(string to, Func<object> call) =>
+                client.Call<T>(to, call, client.Random.Chance(0.1) ? 1.Milliseconds : 100.Milliseconds);
+        }
+        """;
+
+    // Twelve clicks on four orders race with each other and with the job. The chapter's functions are put in front.
+    private const string RaceUnderFaults = """
+        var shop = new FaultyShop(faults, keyLifetime);
+        var sim = new Simulation(faults.Seed, new() { Trace = false, Link = new() { Latency = 10.Milliseconds } });
+        sim.AddNode("ledger", new CallHandler());
+        sim.AddNode("provider", new CallHandler());
+        faults.Inject(sim, ["ledger", "provider"]);
+        void Start(string name, TimeSpan at, Func<FaultyServer, Task> handle) => sim.AddClient(name, async client =>
+        {
+            await client.Delay(at);
+            try { await handle(new FaultyServer(shop, client)); }
+            catch (TimeoutException) { }
+        });
+        string[] orderIds = ["a", "b", "c", "d"];
+        foreach (var (click, at) in faults.CallTimes(12).Index())
+            Start($"click {click}", at, server => Checkout(server, orderIds[click / 3]));
+        for (var poll = 0; poll < 30; poll++)
+            Start($"job {poll}", poll * 200.Milliseconds, RecoverPendingOrders);
+        sim.RunFor(10.Seconds);
+        return orderIds.Any(shop.Disagrees);
+        """;
+
+    [Fact]
+    public async Task Checkout_WithLateRepeatedAndParallelCalls_ChargesOnceIfPaidAndOtherwiseNever() =>
+        Assert.Equal("", await FindFailingSeedsAsync(Sweep.Of(500), keyLifetime: "1.Hours"));
+
+    [Fact]
+    public async Task Checkout_RepeatedAfterItsKeyHasExpired_FailsAsTheTextWarns()
+    {
+        Assert.NotEqual("", await FindFailingSeedsAsync(500, keyLifetime: "150.Milliseconds"));
+        Assert.Contains("before the key expires", chapter.Source("recovered-why"));
+    }
+
+    [Fact]
+    public async Task Checkout_WithoutTheIntentRecord_LeavesAChargeWithNoOrder()
+    {
+        await chapter.RunAsync(chapter.Source("checkout")
+            .Replace("await shop.InsertOrderIfMissingAsync(orderId, OrderState.Pending)", "OrderState.Pending", StringComparison.Ordinal)
+            .Replace("SetOrderStatusAsync", "InsertOrderIfMissingAsync", StringComparison.Ordinal));
+
+        Assert.Matches("1 charge, no order +1 charge, no order", await chapter.RunAsync(chapter.Source("every-step")));
+    }
+
     [Fact]
     public async Task Checkout_CrashingBeforeAnyStep_ChargesOnceIfPaidAndOtherwiseNever()
     {
@@ -47,8 +135,21 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
             """));
     }
 
+    private Task<string?> FindFailingSeedsAsync(int seeds, string keyLifetime) => chapter.RunAsync($$"""
+        bool BreaksInvariant(Unstaged faults, TimeSpan keyLifetime)
+        {
+            {{chapter.Source("checkout").Replace("CheckoutServer", "FaultyServer", StringComparison.Ordinal)}}
+            {{RaceUnderFaults}}
+        }
+        Unstaged.FailingSeeds({{seeds}}, 2.Seconds, faults => BreaksInvariant(faults, {{keyLifetime}}))
+        """);
+
     public sealed class Chapter() : ReaderSession("17-design.ipynb")
     {
-        public override async ValueTask InitializeAsync() => await RunCellsAsync("setup");
+        public override async ValueTask InitializeAsync()
+        {
+            await RunCellsAsync("setup");
+            await RunAsync($"{UnstagedFaults.Cell}\n{FaultyShop}");
+        }
     }
 }

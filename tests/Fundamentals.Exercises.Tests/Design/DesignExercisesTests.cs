@@ -8,12 +8,12 @@ public sealed class StockDesignTests() : AnswerTests<Func<ServiceDesign>>(Chapte
     private static readonly ServiceDesign Solution = new(Raft, ReadFrom.LocalReplica)
     {
         Invariants = Never.LoseWrite | Never.Oversell,
-        Retries = 5,
+        Retries = 2,
         Backoff = 100.Milliseconds,
     };
 
     protected override Answers RightAnswers =>
-        [() => Solution, () => Solution with { Replication = SyncFailover, Backoff = 200.Milliseconds }];
+        [() => Solution, () => Solution with { Replication = SyncFailover, Retries = 5, Backoff = 200.Milliseconds }];
 
     protected override Replies WrongAnswers =>
     [
@@ -77,7 +77,7 @@ public sealed class PaymentsDesignTests() : AnswerTests<Func<ServiceDesign>>(Cha
         ("An earlier version … no server ever crashed", () => Queued with { Replication = Crdt, RecordFirst = false }),
         ("only Frankfurt had it … RegionLoss", () => Solution with { Replication = Crdt }),
         ("Frankfurt's queue … RegionLoss", () => Queued),
-        ("A failover discards … Partition", () => Solution with { Replication = AsyncFailover }),
+        ("A failover discards … ServerCrashes", () => Solution with { Replication = AsyncFailover }),
         ("more chances", () => Solution with { Retries = 0, Backoff = default }),
     ];
 }
@@ -87,8 +87,8 @@ public sealed class WholeShopTests() : AnswerTests<Func<ShopDesign>>(Chapter17.W
 {
     private static readonly ShopDesign Solution = ShopDesign.AllLocal with
     {
-        Stock = ShopDesign.AllRaft.Stock with { Reads = ReadFrom.LocalReplica, Retries = 5 },
-        Payments = ShopDesign.AllRaft.Payments with { Reads = ReadFrom.LocalReplica, Retries = 5 },
+        Stock = ShopDesign.AllRaft.Stock with { Reads = ReadFrom.LocalReplica },
+        Payments = ShopDesign.AllRaft.Payments with { Reads = ReadFrom.LocalReplica },
     };
 
     protected override Answers RightAnswers => [() => Solution];
@@ -100,6 +100,12 @@ public sealed class WholeShopTests() : AnswerTests<Func<ShopDesign>>(Chapter17.W
         ("Stock is unsafe", () => ShopDesign.AllLocal),
         ("Carts are too slow", () => ShopDesign.AllRaft),
         ("Too many requests fail", () => Solution with { Stock = ShopDesign.AllRaft.Stock, Payments = ShopDesign.AllRaft.Payments }),
+        ("feed has no database left", () => Solution with
+        {
+            Feed = ShopDesign.OneRegion.Feed with { CacheTtl = 1.Hours, Fallback = FallbackMode.ServeStale },
+        }),
+        ("Carts is unsafe … Last-writer-wins", () => Solution with { Carts = Solution.Carts with { Replication = MultiLeader } }),
+        ("Payments is unsafe … before anything durable", () => Solution with { Payments = Solution.Payments with { RecordFirst = false } }),
         ("costs too much", () => Solution with { Carts = Solution.Carts with { Fallback = FallbackMode.QueueWrites } }),
         ("QueueWrites confirms", () => Solution with { Stock = Solution.Stock with { Fallback = FallbackMode.QueueWrites } }),
     ];

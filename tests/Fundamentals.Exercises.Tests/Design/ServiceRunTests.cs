@@ -125,6 +125,29 @@ public sealed class ServiceRunTests
             ServiceRun.Of(Carts, PlainDesignOf(replication), RegionLoss, (ulong)seed).Count(Never.LoseWriteInDisaster) == 0)));
 
     [Fact]
+    public void Of_AnAsynchronousLeaderThatCrashes_UsuallyLosesAConfirmedWrite()
+    {
+        var seeds = Sweep.Of(50);
+
+        var lossyRuns = Enumerable.Range(1, seeds).Count(seed =>
+            ServiceRun.Of(Carts, PlainDesignOf(AsyncFailover), ServerCrashes, (ulong)seed).Count(Never.LoseWrite) > 0);
+
+        Assert.InRange(lossyRuns, (seeds / 2) + 1, seeds);
+    }
+
+    [Theory]
+    [InlineData(SingleRegion)]
+    [InlineData(MultiZone)]
+    public void Of_RegionLossThatLeavesNoReplica_IsAnOutageHoweverLongTheCacheLasts(ReplicationMode replication)
+    {
+        var feed = PlainDesignOf(replication) with { CacheTtl = 1.Hours, Fallback = FallbackMode.ServeStale };
+
+        var run = ServiceRun.Of(Feed, feed, RegionLoss);
+
+        Assert.Equal([0], run.SuccessRate.Where(point => point.Second >= 8).Select(point => point.Fraction).Distinct());
+    }
+
+    [Fact]
     public void Of_ColdCacheAndReadOnlyLedger_BreakTheFirstDraftButNotItsFixes()
     {
         var draft = new ServiceDesign(AsyncFailover, ReadFrom.Leader) { Retries = 2 };
@@ -191,6 +214,17 @@ public sealed class ServiceRunTests
         Assert.Equal((1, 0), (InSeventhSecond(SingleRegion, "Frankfurt"), InSeventhSecond(SingleRegion, "London")));
         Assert.Equal((0, 1), (InSeventhSecond(Raft, "Frankfurt"), InSeventhSecond(Raft, "London")));
         Assert.Throws<ArgumentException>(() => InSeventhSecond(Raft, "Paris"));
+    }
+
+    [Fact]
+    public void SuccessRateIn_APartition_NeedsTwoRetriesForTheElectionAndMoreOnlyWhereItIsCutOff()
+    {
+        static double Served(int retries, int second, params string[] cities) => Enumerable.Range(1, Sweep.Of(20, 4)).Average(seed =>
+            ServiceRun.Of(Stock, ShopDesign.AllRaft.Stock with { Reads = ReadFrom.LocalReplica, Retries = retries }, Partition, (ulong)seed)
+                .SuccessRateIn(cities).Single(point => point.Second == second).Fraction);
+
+        Assert.InRange(Served(retries: 2, second: 5, "London", "Washington DC"), 0.9, 1);
+        Assert.InRange(Served(retries: 5, second: 6, "Frankfurt") - Served(retries: 2, second: 6, "Frankfurt"), 0.15, 1);
     }
 
     [Fact]

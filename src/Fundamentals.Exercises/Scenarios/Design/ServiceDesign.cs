@@ -49,6 +49,8 @@ public sealed record ServiceDesign(ReplicationMode Replication, ReadFrom Reads)
 
     internal bool HasLeader => Replication is not (ReplicationMode.MultiLeader or ReplicationMode.Crdt);
 
+    internal bool IsOnlyInFrankfurt => Replication is ReplicationMode.SingleRegion or ReplicationMode.MultiZone;
+
     internal bool HasMonitor => Replication is ReplicationMode.AsyncFailover or ReplicationMode.SyncFailover;
 
     /// <summary>Says why the design makes no sense for a service, or returns null if it does.</summary>
@@ -74,7 +76,7 @@ public sealed record ServiceDesign(ReplicationMode Replication, ReadFrom Reads)
     {
         { HasLeader: false, Reads: ReadFrom.Leader } =>
             $"{Replication} has no single leader to read from. Use ReadFrom.LocalReplica.",
-        { Replication: ReplicationMode.SingleRegion or ReplicationMode.MultiZone, Reads: ReadFrom.LocalReplica } =>
+        { IsOnlyInFrankfurt: true, Reads: ReadFrom.LocalReplica } =>
             $"{Replication} has no replicas in the other regions. Use ReadFrom.Leader.",
         { Retries: 0 } when Backoff > TimeSpan.Zero => "Backoff has no effect without retries. Set Retries too.",
         { HasCache: false } when Fallback.HasFlag(FallbackMode.ServeStale) =>
@@ -97,7 +99,7 @@ public enum ReplicationMode
     /// <summary>One database, in Frankfurt.</summary>
     SingleRegion,
 
-    /// <summary>A primary that acknowledges writes before it replicates them, with automatic failover.</summary>
+    /// <summary>A primary that acknowledges writes at once and replicates them 200 ms later, with automatic failover.</summary>
     AsyncFailover,
 
     /// <summary>A primary that waits for one follower before it acknowledges, with automatic failover.</summary>

@@ -90,6 +90,9 @@ public enum ShopIncident
     /// </summary>
     ServerCrashes,
 
-    /// <summary>Frankfurt is cut off for 3 s as in <see cref="Partition"/>, and then destroyed with all its data.</summary>
+    /// <summary>
+    /// Frankfurt is cut off for 3 s as in <see cref="Partition"/>, and then destroyed with all its data. A service that
+    /// has no replica left can never refill its caches, so they stop answering too.
+    /// </summary>
     RegionLoss,
 }

@@ -13,6 +13,7 @@ public sealed class CheckoutRun
 
     private readonly Simulation _simulation;
     private readonly Service _ledger;
+    private readonly HashSet<string> _rememberedKeys = [];
 
     internal CheckoutRun(string orderId, bool isDrawn = false)
     {
@@ -48,6 +49,13 @@ public sealed class CheckoutRun
 
     internal bool IsSoldOut { get; init; }
 
+    /// <summary>Gets whether another customer takes the order's copy as soon as it is released.</summary>
+    internal bool IsLastCopy { get; init; }
+
+    internal bool HasLostLastCopy { get; private set; }
+
+    internal bool HasForgottenKeys { get; private set; }
+
     internal bool IsReserved { get; private set; }
 
     internal HashSet<string> Keys { get; } = [];
@@ -65,10 +73,11 @@ public sealed class CheckoutRun
         ArgumentNullException.ThrowIfNull(checkout);
         ArgumentOutOfRangeException.ThrowIfLessThan(crashBeforeStep ?? 1, 1, nameof(crashBeforeStep));
         var run = new CheckoutRun("order 7", isDrawn: true) { IsDeclined = isDeclined };
-        var first = run.Run("Checkout", crashBeforeStep, server => checkout(server, run.OrderId));
-        run.CrashedBefore = first.HasCrashed ? first.Steps[^1] : null;
+        var crash = crashBeforeStep is { } step ? new CheckoutFault(CheckoutFaultKind.Crash, step) : null;
+        var first = run.Run("Checkout", crash, server => checkout(server, run.OrderId));
+        run.CrashedBefore = first.HasCrashed ? first.Steps[crash!.Step - 1] : null;
         if (recover is not null)
-            run.Run("Recovery job", crashBeforeStep: null, recover);
+            run.Run("Recovery job", fault: null, recover);
 
         // Without a note, a diagram would leave out a ledger that was never called.
         if (run.Status is null)
@@ -80,16 +89,28 @@ public sealed class CheckoutRun
     public override string ToString() =>
         $"{Charges} charge{(Charges == 1 ? "" : "s")}, {(Status is null ? "no order" : $"order {Status}")}";
 
-    /// <summary>Runs a script on a new server until it has finished or crashed.</summary>
-    internal CheckoutServer Run(string name, int? crashBeforeStep, Func<CheckoutServer, Task> script)
+    /// <summary>Runs a script on a new server until it has finished, failed or crashed.</summary>
+    internal CheckoutServer Run(string name, CheckoutFault? fault, Func<CheckoutServer, Task> script)
     {
-        var server = new CheckoutServer(_simulation, name, crashBeforeStep, script);
+        var server = new CheckoutServer(_simulation, name, fault, script);
         _simulation.RunFor(1.Seconds);
+        server.Stop();
+
+        // After a timeout, a script may throw, or still be backing off when its server stops. The job takes over.
+        if (server.HasTimedOut)
+            return server;
         if (server.Script.IsCompleted)
             server.Script.GetAwaiter().GetResult();
         else if (!server.HasCrashed)
             throw new InvalidOperationException($"{name} never finishes. Await only the server's calls, and end any loop.");
         return server;
+    }
+
+    /// <summary>Lets so much time pass that the provider no longer knows the order's keys.</summary>
+    internal void ForgetKeys()
+    {
+        HasForgottenKeys = true;
+        _rememberedKeys.Clear();
     }
 
     internal string SetStatus(OrderState status)
@@ -102,15 +123,18 @@ public sealed class CheckoutRun
 
     internal bool Charge(string? key)
     {
-        if ((key is null || Keys.Add(key)) && !IsDeclined)
+        if (key is not null)
+            Keys.Add(key);
+        if ((key is null || _rememberedKeys.Add(key)) && !IsDeclined)
             Charges++;
         return !IsDeclined;
     }
 
-    internal bool Reserve() => IsReserved = !IsSoldOut;
+    internal bool Reserve() => IsReserved = !IsSoldOut && !HasLostLastCopy;
 
     internal string Release()
     {
+        HasLostLastCopy |= IsReserved && IsLastCopy;
         IsReserved = false;
         return Ok;
     }

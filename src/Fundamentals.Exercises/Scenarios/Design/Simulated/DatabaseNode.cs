@@ -56,7 +56,7 @@ internal sealed class DatabaseNode(Deployment shop, Peers peers, int region) : I
             return;
         }
 
-        _replica.Receive(node, message);
+        _replica.Receive(WithLag(node), message);
         Observe(node);
     }
 
@@ -64,8 +64,10 @@ internal sealed class DatabaseNode(Deployment shop, Peers peers, int region) : I
     {
         if (timer is ServerTimer work)
             _server.TimerFired(_host, work.Timer);
+        else if (timer is LaggingNode.Shipment due)
+            node.Send(due.To, due.Body, due.Request);
         else
-            _replica.TimerFired(node, timer);
+            _replica.TimerFired(WithLag(node), timer);
         Observe(node);
     }
 
@@ -127,15 +129,20 @@ internal sealed class DatabaseNode(Deployment shop, Peers peers, int region) : I
             case AddItem add when _replica is not RaftNode:
                 // A repeated add is written again, so that it too waits for replication before it is acknowledged.
                 if (add.ApplyTo(Contents.GetValueOrDefault(add.Key)) is { } set)
-                    _replica.Receive(node, message with { Body = new WriteRequest(add.Key, set) });
+                    _replica.Receive(WithLag(node), message with { Body = new WriteRequest(add.Key, set) });
                 else
                     node.Reply(message, new SoldOut());
                 break;
             default:
-                _replica.Receive(node, message);
+                _replica.Receive(WithLag(node), message);
                 break;
         }
     }
+
+    private INode WithLag(INode node) =>
+        shop.Design.Replication == ReplicationMode.AsyncFailover && LeaderSince is not null
+            ? new LaggingNode(node, peers)
+            : node;
 
     private void Observe(INode node)
     {

@@ -178,6 +178,10 @@ internal sealed class Deployment : IDeliveryRule
         foreach (var name in sides[Frankfurt])
             Crash(name, ShopModel.IncidentEnds, downtime: null);
         Simulation.At(ShopModel.IncidentEnds, () => Requests.ForEach(one => one.IsQueued &= one.Region != Frankfurt));
+
+        // A cache that nothing can refill only postpones the outage, and mustn't hide it by outlasting a short run.
+        if (Design.IsOnlyInFrankfurt)
+            Simulation.At(ShopModel.IncidentEnds, () => _apps.ForEach(app => app.EmptyCache()));
     }
 
     private void Crash(string name, TimeSpan at, TimeSpan? downtime) => Simulation.At(at, () =>
