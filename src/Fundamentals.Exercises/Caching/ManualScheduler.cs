@@ -10,6 +10,9 @@ internal sealed class ManualScheduler : TaskScheduler
 {
     private readonly ConcurrentQueue<Task> _queue = [];
 
+    /// <summary>Gets a value indicating whether a continuation may run inside the call that releases it.</summary>
+    public bool InlinesTasks { get; init; } = true;
+
     /// <summary>Calls a function, and then runs everything that it has queued.</summary>
     public T Run<T>(Func<T> function)
     {
@@ -33,7 +36,8 @@ internal sealed class ManualScheduler : TaskScheduler
 
     protected override void QueueTask(Task task) => _queue.Enqueue(task);
 
-    protected override bool TryExecuteTaskInline(Task task, bool taskWasPreviouslyQueued) => TryExecuteTask(task);
+    protected override bool TryExecuteTaskInline(Task task, bool taskWasPreviouslyQueued) =>
+        InlinesTasks && TryExecuteTask(task);
 
     protected override IEnumerable<Task> GetScheduledTasks() => _queue;
 }

@@ -18,69 +18,70 @@ internal static class WaitForQuorum
             + "await Task.WhenAny(pending); pending.Remove(first); if (first.IsCompletedSuccessfully) responses.Add(…); }")
     {
         Cases = Cases(),
-        Ask = (answer, calls, _) => Judge(Run(answer, calls), calls),
+        Ask = (answer, calls, _) => Judge(QuorumRun.Play(answer, calls), calls),
         Right = calls => new Finding($"{calls.Expected()}"),
         WhenSolved = "A request now succeeds whenever a quorum is healthy, and fails as soon as it can't be.",
     };
 
+    // The first failing case is reported, so ties and equal responses come last. Only they can explain a failure there.
     private static IEnumerable<QuorumCalls> Cases()
     {
         yield return new([new("a", 98), new("b", 1), new("c", 237)], Quorum: 2);
-        yield return new([new("a", 1), new("b", 98, Fails: true), new("c", 237)], Quorum: 2);
-        yield return new([new("a", 1, Fails: true), new("b", 98, Fails: true), new("c", 237)], Quorum: 2);
+        yield return new([new("a", 1), new("b", 98, CallEnd.Refused), new("c", 237)], Quorum: 2);
+        yield return new([new("a", 1, CallEnd.Refused), new("b", 98, CallEnd.TimedOut), new("c", 237)], Quorum: 2);
+        yield return new([new("a", 1), new("b", 98, CallEnd.Canceled), new("c", 237)], Quorum: 2);
+        yield return new([new("a", 1, CallEnd.Canceled), new("b", 98, CallEnd.Canceled), new("c", 237)], Quorum: 2);
         var random = new RandomStream(304, "calls");
+        CallEnd DrawEnd() => random.Chance(0.3) ? random.Pick(Enum.GetValues<CallEnd>()[1..]) : CallEnd.Response;
         for (var i = 0; i < 40; i++)
         {
             // The last digit keeps the times distinct.
             var calls = Enumerable.Range(0, 1 + (i % 5))
-                .Select(n => new QuorumCall($"{(char)('a' + n)}", (10 * random.Next(30)) + n + 1, random.Chance(0.3)))
+                .Select(n => new QuorumCall($"{(char)('a' + n)}", (10 * random.Next(30)) + n + 1, DrawEnd()))
                 .ToList();
             yield return new(calls, 1 + random.Next(calls.Count));
         }
-    }
 
-    private static QuorumOutcome? Run(Func<List<Task<string>>, int, Task<List<string>>> answer, QuorumCalls calls)
-    {
-        QuorumOutcome? outcome = null;
-        List<Task<string>> started = [];
-        var simulation = new Simulation(seed: 1, new() { Trace = false });
-        simulation.AddClient("app", async app =>
-        {
-            started.AddRange(calls.Calls.Select(call => call.StartAsync(app)));
-            try
-            {
-                var responses = await answer([.. started], calls.Quorum);
-                outcome = new(Results.Write(responses?.Order(StringComparer.Ordinal)), app.Now);
-            }
-            catch (Exception error) when (error is UnavailableException or HttpRequestException or TimeoutException)
-            {
-                outcome = new(error is UnavailableException ? QuorumOutcome.NoQuorum : QuorumOutcome.CallFailed, app.Now);
-            }
-        });
-        var failure = ReturningMachine.Failure(simulation.RunUntilIdle);
-
-        // A right answer ignores these exceptions, so .NET mustn't report them as unobserved.
-        foreach (var call in started)
-            _ = call.Exception;
-        return failure?.InnerException is { } thrown ? throw thrown : outcome;
+        yield return new([new("a", 98), new("b", 98), new("c", 237)], Quorum: 2);
+        yield return new([new("a", 0), new("b", 0), new("c", 237)], Quorum: 2);
+        yield return new([new("a", 98, CallEnd.Refused), new("b", 98), new("c", 237)], Quorum: 2);
+        yield return new([new("a", 98, CallEnd.Refused), new("b", 98, CallEnd.Refused), new("c", 237)], Quorum: 2);
+        yield return new([new("a", 98), new("b", 98), new("c", 1)], Quorum: 2);
+        yield return new([new("OK", 1), new("OK", 98), new("OK", 237)], Quorum: 2);
     }
 
     private static Finding Judge(QuorumOutcome? got, QuorumCalls calls)
     {
         if (got is null)
-            return new("no result", "Your method never finishes. Await only the calls that it was given.");
-        var expected = calls.Expected();
-        var mistake = (got.Result, expected.Result) switch
         {
-            _ when got == expected => null,
+            return new("no result", "Your method hasn't finished when the last call ends. Wait only for the calls that "
+                + "it was given. If you use Task.Run, Task.Delay, TaskScheduler.Default or ConfigureAwait(false), your "
+                + "code may be right, but the check can't follow it to the thread pool.");
+        }
+
+        return new($"{got}", calls.Allows(got) ? null : Explain(got, calls.Expected(), calls));
+    }
+
+    private static string Explain(QuorumOutcome got, QuorumOutcome expected, QuorumCalls calls) =>
+        (got.Result, expected.Result) switch
+        {
             (QuorumOutcome.CallFailed, _) =>
                 "One failed call fails the whole request. Calls can fail with different exceptions, so skip any call "
                 + "that didn't succeed.",
+            (QuorumOutcome.CallCanceled, _) =>
+                "One canceled call fails the whole request. An HttpClient call that times out is canceled, so "
+                + "IsFaulted is false and await throws TaskCanceledException. Check IsCompletedSuccessfully.",
+            _ when calls.HasTie =>
+                "Your method miscounts calls that end at the same moment. Several may have ended by the time your code "
+                + "resumes, so count each of them once, and return exactly as many responses as the quorum.",
+            _ when calls.HasEqualResponses =>
+                "Your method counts equal responses as one. Replicas that agree send the same response, and each of "
+                + "them counts toward the quorum.",
             (QuorumOutcome.NoQuorum, _) when got.At < expected.At || expected.Result != QuorumOutcome.NoQuorum =>
                 "Your method gives up while a quorum is still possible. Count the pending calls and the responses.",
             (QuorumOutcome.NoQuorum, _) =>
-                "Your method keeps waiting when too many calls have already failed. Give up as soon as the responses "
-                + "plus the pending calls are fewer than the quorum.",
+                "Your method keeps waiting when too many calls have already failed or been canceled. Give up as soon "
+                + "as the responses plus the pending calls are fewer than the quorum.",
             (_, QuorumOutcome.NoQuorum) =>
                 "Your method returns without a quorum, so the caller would trust it. Throw UnavailableException.",
             _ when got.At > expected.At =>
@@ -88,42 +89,82 @@ internal static class WaitForQuorum
                 + "return at the one that completes the quorum.",
             _ => "Return the first responses to arrive, as many as the quorum. A failed call doesn't count as one.",
         };
-        return new($"{got}", mistake);
-    }
 }
 
-internal sealed record QuorumCall(string Replica, int EndsAtMs, bool Fails = false)
+internal enum CallEnd
 {
-    public async Task<string> StartAsync(Client app)
+    Response,
+    Refused,
+    TimedOut,
+    Garbled,
+    Canceled,
+}
+
+internal sealed record QuorumCall(string Response, int EndsAtMs, CallEnd How = CallEnd.Response)
+{
+    private Exception? Error => How switch
     {
-        await app.Delay(EndsAtMs.Milliseconds);
-        if (Fails)
-            throw EndsAtMs % 2 == 0 ? new HttpRequestException("Connection refused.") : new TimeoutException();
-        return Replica;
+        CallEnd.Refused => new HttpRequestException("Connection refused."),
+        CallEnd.TimedOut => new TimeoutException(),
+        CallEnd.Garbled => new InvalidDataException("The response is garbled."),
+        _ => null,
+    };
+
+    public void End(TaskCompletionSource<string> source)
+    {
+        if (Error is { } error)
+            source.SetException(error);
+        else if (How == CallEnd.Canceled)
+            source.SetCanceled();
+        else
+            source.SetResult(Response);
     }
 
-    public override string ToString() => $"{Replica} {(Fails ? "fails" : "responds")} at {EndsAtMs} ms";
+    public override string ToString() => How switch
+    {
+        CallEnd.Response => $"a call returns \"{Response}\"",
+        CallEnd.Canceled => "a call is canceled",
+        _ => $"a call throws {Error!.GetType().Name}",
+    } + $" at {EndsAtMs} ms";
 }
 
 internal sealed record QuorumCalls(IReadOnlyList<QuorumCall> Calls, int Quorum)
 {
+    public bool HasTie => Calls.DistinctBy(call => call.EndsAtMs).Count() < Calls.Count;
+
+    public bool HasEqualResponses => Calls.DistinctBy(call => call.Response).Count() < Calls.Count;
+
     public QuorumOutcome Expected()
     {
-        var byFailure = Calls.OrderBy(call => call.EndsAtMs).ToLookup(call => call.Fails);
-        var first = byFailure[false].Take(Quorum).ToList();
-        if (first.Count < Quorum)
-            return new(QuorumOutcome.NoQuorum, byFailure[true].ElementAt(Calls.Count - Quorum).EndsAtMs.Milliseconds);
-        var responses = first.Select(call => call.Replica).Order(StringComparer.Ordinal);
-        return new(Results.Write(responses), first[^1].EndsAtMs.Milliseconds);
+        var bySuccess = Calls.OrderBy(call => call.EndsAtMs).ToLookup(call => call.How == CallEnd.Response);
+        var first = bySuccess[true].Take(Quorum).ToList();
+        return first.Count < Quorum
+            ? new(QuorumOutcome.NoQuorum, bySuccess[false].ElementAt(Calls.Count - Quorum).EndsAtMs.Milliseconds)
+            : QuorumOutcome.Returned([.. first.Select(call => call.Response)], first[^1].EndsAtMs.Milliseconds);
+    }
+
+    /// <summary>Tells whether an outcome is right. After a tie, any quorum of the responses so far will do.</summary>
+    public bool Allows(QuorumOutcome got)
+    {
+        var expected = Expected();
+        if (got.At != expected.At || got.Responses is null)
+            return got == expected;
+        var arrived = Calls.Where(call => call.How == CallEnd.Response && call.EndsAtMs.Milliseconds <= got.At)
+            .Select(call => call.Response).ToList();
+        return got.Responses.Count == Quorum && got.Responses.All(arrived.Remove);
     }
 
     public override string ToString() => $"quorum = {Quorum}; {string.Join(", ", Calls)}";
 }
 
-internal sealed record QuorumOutcome(string Result, TimeSpan At)
+internal sealed record QuorumOutcome(string Result, TimeSpan At, IReadOnlyList<string>? Responses = null)
 {
     public const string NoQuorum = nameof(UnavailableException);
     public const string CallFailed = "the failed call's exception";
+    public const string CallCanceled = nameof(TaskCanceledException);
+
+    public static QuorumOutcome Returned(IReadOnlyList<string>? responses, TimeSpan at) =>
+        new(Results.Write(responses), at, responses);
 
     public override string ToString() => $"{Result} at {Results.Write(At)}";
 }
