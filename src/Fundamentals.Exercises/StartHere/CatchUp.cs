@@ -47,14 +47,17 @@ internal static class CatchUp
             return null;
         var run = new CatchUpRun(world, written);
         run.Run(read);
-        return new CatchUpJudge(run).Find();
+        var finding = new CatchUpJudge(run).Find();
+
+        // Later cases can change the feedback only for a store that fails as right but works as left.
+        return finding.Mistake is not null && world.Writer == "left" ? finding with { IsEnough = true } : finding;
     }
 }
 
 /// <summary>An answer to exercise 0.3: a store, and the requests it understands.</summary>
 /// <param name="Store">
 /// One of two stores, each on a node of its own. It answers a write with anything, and a read with the value, a string;
-/// for a key that it does not know, with any string.
+/// for a key that has no value, with "nothing".
 /// </param>
 /// <param name="Write">Makes the request to write, from a key and a value.</param>
 /// <param name="Read">Makes the request to read, from a key.</param>
@@ -79,8 +82,13 @@ internal sealed record CatchUpWorld(ulong Seed, IReadOnlyList<PlannedWrite> Writ
     /// <summary>Gets which part of the messages between the nodes gets lost, and which arrives twice.</summary>
     public (double Lost, double Twice) Chances { get; init; }
 
-    /// <summary>Gets the mean delay between the nodes, or zero for 1 ms exactly.</summary>
+    /// <summary>Gets the mean delay between the nodes, or zero for <see cref="FixedDelay"/>.</summary>
     public TimeSpan MeanDelay { get; init; }
+
+    public TimeSpan FixedDelay { get; init; } = TimeSpan.FromMilliseconds(1);
+
+    /// <summary>Gets why a store that passed all the earlier worlds misses a write in this one, if that is known.</summary>
+    public string? WhyMissing { get; init; }
 
     /// <summary>Gets how long a client waits between its looks at what the reader has, or null if it looks at the end only.</summary>
     public TimeSpan? Watch { get; init; }
@@ -92,7 +100,7 @@ internal sealed record CatchUpWorld(ulong Seed, IReadOnlyList<PlannedWrite> Writ
 
     public LinkOptions Troubled => Calm with { Loss = Chances.Lost, Duplication = Chances.Twice };
 
-    public LinkOptions Calm => new() { Latency = MeanDelay == TimeSpan.Zero ? TimeSpan.FromMilliseconds(1) : Latency.Exponential(MeanDelay) };
+    public LinkOptions Calm => new() { Latency = MeanDelay == TimeSpan.Zero ? FixedDelay : Latency.Exponential(MeanDelay) };
 
     public string Newest(string key) => Writes.Last(write => write.Key == key).Value;
 
@@ -109,7 +117,7 @@ internal sealed record CatchUpWorld(ulong Seed, IReadOnlyList<PlannedWrite> Writ
     {
         var writes = string.Join(", ", Writes.Select(write => $"{write} at {InSeconds(write.At)}"));
         var cut = Cut is var (from, to) ? $"the network is partitioned from {InSeconds(from)} to {InSeconds(to)}" : "there is no partition";
-        var delay = MeanDelay == TimeSpan.Zero ? "1 ms" : $"{MeanDelay.TotalMilliseconds} ms on average";
+        var delay = MeanDelay == TimeSpan.Zero ? $"{FixedDelay.TotalMilliseconds} ms" : $"{MeanDelay.TotalMilliseconds} ms on average";
         return $"seed {Seed}: Ann writes to {Writer} {writes}; {cut}; a message takes {delay}, {Chances.Lost * 100}% are lost and {Chances.Twice * 100}% are duplicated; "
             + (Watch is null ? $"{Reader} is read only at the end" : $"Bob reads from {Reader} continuously");
     }
@@ -118,7 +126,7 @@ internal sealed record CatchUpWorld(ulong Seed, IReadOnlyList<PlannedWrite> Writ
 
     /// <summary>
     /// Two without loss to think about, then many with everything, then some in which the confirmation of a write may come
-    /// while the next one to the same key is lost.
+    /// while the next one to the same key is lost, and finally those in which values fall or repeat.
     /// </summary>
     public static IEnumerable<CatchUpWorld> All()
     {
@@ -140,7 +148,27 @@ internal sealed record CatchUpWorld(ulong Seed, IReadOnlyList<PlannedWrite> Writ
 
         for (ulong seed = 15; seed < 27; seed++)
             yield return new CatchUpWorld(seed, Plan(seed, 2, keys: 1, apart: 5)) { Chances = (0.5, 0), MeanDelay = TimeSpan.FromMilliseconds(50) };
+
+        yield return new CatchUpWorld(27, Script(("cart", "3 books"), ("cart", "2 books"), ("cart", "1 book")))
+        {
+            WhyMissing = "Your store loses a write when Ann removes a book. A value doesn't tell you which write is "
+                + "newer, so number the writes and compare their versions.",
+        };
+
+        // The partition drops only the last write, and the first one's acknowledgment arrives after it.
+        var repeated = new CatchUpWorld(28, Script(("cart", "1 book"), ("cart", "2 books"), ("cart", "1 book")))
+        {
+            Cut = Seconds(0.025, 0.035),
+            FixedDelay = TimeSpan.FromMilliseconds(100),
+            WhyMissing = "Your store loses a write whose value was written before. Two updates can have the same "
+                + "value, so identify an update, and its acknowledgment, by its key and version.",
+        };
+        yield return repeated;
+        yield return repeated with { Seed = 29, Writes = Script(("cart", "1 book"), ("gifts", "2 books"), ("wishes", "1 book")) };
     }
+
+    private static PlannedWrite[] Script(params (string Key, string Value)[] writes) =>
+        [.. writes.Select((write, i) => new PlannedWrite(TimeSpan.FromMilliseconds(10 * (i + 1)), write.Key, write.Value))];
 
     private static PlannedWrite[] Plan(ulong seed, int count, int keys, int apart)
     {
@@ -157,7 +185,7 @@ internal sealed record CatchUpWorld(ulong Seed, IReadOnlyList<PlannedWrite> Writ
 /// <summary>Something to be written.</summary>
 /// <param name="At">When.</param>
 /// <param name="Key">The key.</param>
-/// <param name="Value">The value, which is written once only.</param>
+/// <param name="Value">The value. It repeats only in a world that has no <see cref="CatchUpWorld.Watch"/>.</param>
 internal readonly record struct PlannedWrite(TimeSpan At, string Key, string Value)
 {
     public override string ToString() => $"{Key} = \"{Value}\"";

@@ -12,7 +12,8 @@ internal sealed class CatchUpJudge(CatchUpRun run)
     // What was sent when there was nothing left to send. What the last reads brought about does not count.
     private int LateCount => _sent.Count(sent => sent.At >= run.SilentFrom && sent.At < run.SilentFrom + TimeSpan.FromMinutes(1));
 
-    public Finding Find() => Failed() ?? Waits() ?? NoText() ?? ThroughTheCut() ?? WentBack() ?? Missing() ?? StillSends() ?? new Finding(_world.Expected);
+    public Finding Find() => Failed() ?? Waits() ?? NoText() ?? ThroughTheCut() ?? WentBack() ?? Missing() ?? StillSends()
+        ?? InventsAValue() ?? new Finding(_world.Expected);
 
     private Finding? Failed()
     {
@@ -105,7 +106,7 @@ internal sealed class CatchUpJudge(CatchUpRun run)
         return wrong.Count == 0 ? null : new(
             $"in the end {wrong[0].Node} has {string.Join(", ", run.Last.Where(seen => seen.Node == wrong[0].Node))}",
             wrong[0].Node == _world.Writer ? "The replica that accepted the write does not have the latest value "
-                + "itself. Store it locally before you replicate it." : WhyMissing(wrong[0]));
+                + "itself. Store it locally before you replicate it." : _world.WhyMissing ?? WhyMissing(wrong[0]));
     }
 
     /// <summary>Finds out why the reader has not got the newest value of a key.</summary>
@@ -123,8 +124,8 @@ internal sealed class CatchUpJudge(CatchUpRun run)
         {
             return LateCount > 0 || AgeOf(last) < 0
                 ? neverKeeps
-                : "The latest value arrived, but a delayed update overwrote it. Give each update a version, and apply "
-                    + "it only if it is newer than the stored one.";
+                : "The latest value arrived, but the other replica ignored it, or a delayed update overwrote it. Give "
+                    + "each update a version, and apply it only if it is newer than the one stored for that key.";
         }
 
         if (!run.Trace.Events.Any(happened => happened.Kind == TraceKind.Timer))
@@ -152,6 +153,17 @@ internal sealed class CatchUpJudge(CatchUpRun run)
         $"{_world.Reader} has the latest values, but the replicas exchanged {LateCount} more messages in the last of the ten minutes",
         "The replicas have converged, but your store keeps sending. Acknowledge every update, even a duplicate or "
             + "stale one, and stop retrying once it is acknowledged.");
+
+    private Finding? InventsAValue()
+    {
+        var seen = run.Unwritten.Find(seen => seen.Answer is not "nothing");
+        return seen.Answer is null ? null : new(
+            $"{seen.Node} has {seen}",
+            "Your store must respond with \"nothing\" for a key that has no value, as the chapter's Store does.")
+        {
+            Counterexample = ($"Read({seen.Key}), a key that was never written", "\"nothing\""),
+        };
+    }
 
     private int AgeOf(Seen seen) => _world.Age(seen.Key, (string)seen.Answer);
 

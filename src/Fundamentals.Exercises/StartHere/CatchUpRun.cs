@@ -32,6 +32,9 @@ internal sealed class CatchUpRun(CatchUpWorld world, CatchUpAnswer answer)
     /// <summary>Gets what was read from both in the end, when they were cut off from each other again.</summary>
     public List<Seen> Last { get; } = [];
 
+    /// <summary>Gets what both returned in the end for a key that was never written.</summary>
+    public List<Seen> Unwritten { get; } = [];
+
     /// <summary>Gets when nothing may be sent any more.</summary>
     public TimeSpan SilentFrom => world.Mended + Settling - Silence;
 
@@ -90,6 +93,9 @@ internal sealed class CatchUpRun(CatchUpWorld world, CatchUpAnswer answer)
             await Look(carol, world.Writer, key, Last);
             await Look(carol, world.Reader, key, Last);
         }
+
+        await Look(carol, world.Writer, "coupons", Unwritten);
+        await Look(carol, world.Reader, "coupons", Unwritten);
     }
 
     private async Task Look(Client client, string node, string key, List<Seen> seen)

@@ -5,7 +5,7 @@ using Fundamentals.Simulator;
 namespace Fundamentals.Exercises.Tests.StartHere;
 
 [Trait("Runs", "InCi")]
-public sealed class CatchUpTests() : AnswerTests<Func<string, CatchUpAnswer>>(Chapter00.CatchUp, cases: 26)
+public sealed class CatchUpTests() : AnswerTests<Func<string, CatchUpAnswer>>(Chapter00.CatchUp, cases: 29)
 {
     private readonly Dictionary<string, string> _shared = new(StringComparer.Ordinal);
 
@@ -42,6 +42,12 @@ public sealed class CatchUpTests() : AnswerTests<Func<string, CatchUpAnswer>>(Ch
         ("covers exactly one update", Make(other => new ConfirmedByKey(other))),
         ("covers exactly one update", Make(other => new NewestConfirmedByKey(other))),
         ("track pending updates separately for each key", Make(other => new OneUnconfirmed(other))),
+        ("when Ann removes a book … right has cart = \"3 books\"", Make(other => new Keeping(other, (copy, held) =>
+            string.CompareOrdinal(copy.Value, held.GetValueOrDefault(copy.Key)?.Value) > 0))),
+        ("the one stored for that key", Make(other => new Keeping(other, (copy, held) => held.Values.All(old => copy.Number > old.Number)))),
+        ("whose value was written before … seed 28", Make(other => new ConfirmedByValue(other, (a, b) => a.Key == b.Key))),
+        ("whose value was written before … seed 29", Make(other => new ConfirmedByValue(other, (a, b) => a.Key != b.Key || a == b))),
+        ("with \"nothing\" for a key that has no value … left has coupons = \"\"", Make(other => new EmptyIfMissing(other))),
         ("share memory", Make(_ => new Sharing(_shared))),
         ("does not apply it", Make(other => new NeverKeeps(other))),
         ("never sends anything", Make(_ => new Sharing([]))),
@@ -182,7 +188,7 @@ public sealed class CatchUpTests() : AnswerTests<Func<string, CatchUpAnswer>>(Ch
             switch (message.Body)
             {
                 case Read read:
-                    node.Reply(message, _values.GetValueOrDefault(read.Key, ""));
+                    node.Reply(message, _values.GetValueOrDefault(read.Key, "nothing"));
                     break;
                 case Write write:
                     _values = new(_values) { [write.Key] = write.Value };
@@ -364,6 +370,33 @@ public sealed class CatchUpTests() : AnswerTests<Func<string, CatchUpAnswer>>(Ch
         {
             Unconfirmed.Clear();
             base.OnWrite(node, message, write);
+        }
+    }
+
+    private sealed class Keeping(string other, Func<Copy, Dictionary<string, Copy>, bool> isNewer) : PatientStore(other)
+    {
+        protected override void OnCopy(INode node, Copy copy)
+        {
+            if (isNewer(copy, Newest))
+                Newest[copy.Key] = copy;
+            node.Send(Other, new Copied(copy));
+        }
+    }
+
+    private sealed class ConfirmedByValue(string other, Func<Copy, Copy, bool> isCovered) : PatientStore(other)
+    {
+        protected override void OnCopied(Copied copied) =>
+            Unconfirmed.RemoveWhere(copy => copy.Value == copied.Copy.Value && isCovered(copy, copied.Copy));
+    }
+
+    private sealed class EmptyIfMissing(string other) : PatientStore(other)
+    {
+        public override void Receive(INode node, Message message)
+        {
+            if (message.Body is Read read && !Newest.ContainsKey(read.Key))
+                node.Reply(message, "");
+            else
+                base.Receive(node, message);
         }
     }
 
