@@ -34,7 +34,7 @@ internal static class ReadOwn
 
 /// <summary>
 /// Users who write and read their own profiles, and each other's, at followers that lag. First the primary is cut off and
-/// then down for a while; afterwards the followers refuse to read, and then they are down.
+/// then down, for part of that time with followers that refuse to read. Afterwards only the followers fail.
 /// </summary>
 internal sealed class ProfileCase(ulong seed)
 {
@@ -56,6 +56,8 @@ internal sealed class ProfileCase(ulong seed)
         // First the followers lose the primary, which takes writes that they do not get; then it is down.
         simulation.At(0.7.Seconds, () => simulation.Faults.Partition(["primary"], Replicas[1..]));
         simulation.At(1.2.Seconds, () => simulation.Faults.Crash("primary"));
+        simulation.At(1.8.Seconds, () => isLoading = true);
+        simulation.At(2.4.Seconds, () => isLoading = false);
         simulation.At(3.Seconds, () =>
         {
             simulation.Faults.Restart("primary");
@@ -73,6 +75,12 @@ internal sealed class ProfileCase(ulong seed)
         store.AddClient("ann", "oslo", client => Use(client, "ann", watch));
         store.AddClient("bob", "tokyo", client => Use(client, "bob", watch));
         store.AddClient("eve", "oslo", client => Look(client, "ann", watch));
+        store.AddClient("dan", "tokyo", client => ReadAfterAnotherWriter(client, "dan", watch));
+        store.AddClient("support", "primary", async client =>
+        {
+            await client.Delay(100.Milliseconds);
+            await client.Write("dan", "2");
+        });
         simulation.RunUntil(60.Seconds);
         if (watch.Error is { } error)
             ExceptionDispatchInfo.Throw(error);
@@ -105,6 +113,16 @@ internal sealed class ProfileCase(ulong seed)
                 await client.Delay(client.Random.Next(120).Milliseconds);
             }
         }
+    }
+
+    private static async Task ReadAfterAnotherWriter(StoreClient client, string key, ReadWatch watch)
+    {
+        var near = client.Replica;
+        client.Replica = "primary";
+        await client.Write(key, "1");
+        client.Replica = near;
+        await client.Delay(600.Milliseconds);
+        await watch.Read(client, key, written: 1);
     }
 
     private static async Task Look(StoreClient client, string key, ReadWatch watch)

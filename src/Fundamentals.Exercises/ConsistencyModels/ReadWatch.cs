@@ -86,6 +86,9 @@ internal sealed class ReadWatch(Trace trace, Func<StoreClient, string, long, Tas
                 + "the primary, and client.Replica already points to it.";
         var primary = asked.Where(ask => ask.Replica == "primary").ToList();
         var isNearEnough = asked[0].IsAnswered && VersionOf(asked[0].Value) >= written;
+        if (isNearEnough && primary.Count > 0 && written > 0 && VersionOf(asked[0].Value) > written)
+            return "Your function calls the primary even though the local replica is ahead of the client's last "
+                + "write. Someone else may have written since, so accept any version that is at least writtenVersion.";
         if (isNearEnough && primary.Count > 0)
             return "Your function calls the primary even though the local replica has the client's last write. An "
                 + "equal version is fresh enough, and a client that hasn't written can accept any value. Compare "
@@ -94,6 +97,9 @@ internal sealed class ReadWatch(Trace trace, Func<StoreClient, string, long, Tas
             return "Your function throws even though every request it made succeeded.";
         if (value is not null && !asked.Exists(ask => ask.Value == value))
             return "Your function returns a value that no replica returned.";
+        if (failure is null && primary.Count > 0 && asked.TrueForAll(ask => !ask.IsAnswered))
+            return "Your function returns null when neither server responds, which says that there is no profile. Let "
+                + "the exception propagate.";
         if (failure is null && VersionOf(value) < written && (asked[0].IsAnswered || primary.Count > 0))
         {
             return primary.Exists(ask => !ask.IsAnswered)

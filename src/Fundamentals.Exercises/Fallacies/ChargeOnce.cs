@@ -83,7 +83,7 @@ internal sealed record PaymentWorld(ulong Seed, IReadOnlyList<IReadOnlyList<Char
         $"seed {Seed}: {Purchases.Count} client{(Purchases.Count == 1 ? " buys" : "s buy")} {Purchases[0].Count} time{(Purchases[0].Count == 1 ? "" : "s")}{(Purchases.Count == 1 ? "" : " each")}; "
         + $"{Chances.Lost * 100:0}% of messages are lost and {Chances.Twice * 100:0}% are duplicated; clients retry after a 100 ms timeout"
         + (IsShared ? "; both use the same key" : "") + (AsksAgain ? ", and repeat each successful request once" : "")
-        + (ChangesItsMind ? ", with the same key but a different card and amount" : "") + (AsksLate ? "; at the end the first purchase is requested again" : "")
+        + (ChangesItsMind ? ", with the same key but a different card and amount" : "") + (AsksLate ? "; five minutes after the last purchase, the first one is requested again" : "")
         + (Crashes ? "; the service is down for half a second but keeps its state" : "");
 
     private static List<IReadOnlyList<Charge>> Plan(ulong seed, int clients, int each)

@@ -74,6 +74,7 @@ internal sealed class PaymentRun(PaymentWorld world)
         if (world.AsksLate)
         {
             _askedAgain.Add(purchases[0].Key);
+            await client.Delay(TimeSpan.FromMinutes(5));
             await Ask(client, purchases[0]);
         }
     }
@@ -121,8 +122,8 @@ internal sealed class PaymentRun(PaymentWorld world)
             return "Your service charged one key twice, once per client. Deduplicate on charge.Key alone, regardless "
                 + "of the sender.";
         if (again > first + 1 && !_charged.Zip(_charged.Skip(1)).Any(pair => pair.First.Charge.Key == pair.Second.Charge.Key))
-            return "Your service forgot a key after processing other purchases, and charged it again. Keep every key, "
-                + "not just the most recent ones.";
+            return "Your service forgot a key and charged it again. A retry can come minutes later, after many other "
+                + "purchases, so keep every key, not just the most recent ones.";
         return _askedAgain.Contains(key)
             ? "Your service charged the card again when the client retried. A retry is a new message with a new Id, "
                 + "so deduplicate on charge.Key."

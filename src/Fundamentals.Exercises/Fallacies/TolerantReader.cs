@@ -40,6 +40,11 @@ internal static class TolerantReader
         new("Your function throws on a price that is too large for an int. Return null, because a message that "
             + "crashes its consumer can be redelivered forever.")
             { OnlyWhere = attempt => attempt.Threw && attempt.Case.IsBeyondCents },
+        new("Your function falls back to cents when a complete total isn't a price that Cents can represent. That "
+            + "guesses the price, and perhaps the currency. Return null.")
+            { OnlyWhere = attempt => attempt.Case.IsBeyondCents && attempt.Is(attempt.Case.FirstVersion) },
+        new("Your function treats a price of 0 as missing, but an order can be free. Check for null instead.")
+            { OnlyWhere = attempt => attempt is { Error: null, Right.Cents: 0 } },
         new("Your function changes a price that Cents can't represent, such as 19.999. Return null if amount * "
             + "100 is not an integer or is too large for an int.")
             { OnlyWhere = attempt => attempt.Case.IsBeyondCents },
@@ -151,8 +156,8 @@ internal sealed record OrderMessage(int? Order, int? Cents = null, decimal? Amou
     /// <summary>Gets what it says as version 2.</summary>
     public OrderPlaced? SecondVersion => IsJson && Order is { } order && Amount is { } amount && Currency is { } currency && IsWholeCents(amount) ? new(order, (int)(amount * 100), currency) : null;
 
-    /// <summary>Gets what it says.</summary>
-    public OrderPlaced? Meaning => SecondVersion ?? FirstVersion;
+    /// <summary>Gets what it says. A complete total decides, even if it can't be represented.</summary>
+    public OrderPlaced? Meaning => Amount is not null && Currency is not null ? SecondVersion : FirstVersion;
 
     public string Json
     {
@@ -192,6 +197,11 @@ internal sealed record OrderMessage(int? Order, int? Cents = null, decimal? Amou
         yield return new(16, Amount: 19.999m, Currency: "USD");
         yield return new(17, Amount: 99_999_999_999m, Currency: "USD");
         yield return new(18) { Unusual = $"{{\"order\":18,\"cents\":{Huge}}}" };
+        yield return new(19, Amount: 0m, Currency: "USD");
+        yield return new(20, Cents: 500, Amount: 0m, Currency: "USD");
+        yield return new(21, Cents: 1850, Amount: 19.999m, Currency: "USD");
+        yield return new(22, Cents: 1850, Amount: 99_999_999_999m, Currency: "USD");
+        yield return new(23, Cents: 300, Currency: "USD");
 
         var random = new RandomStream(103, "orders");
         for (var i = 0; i < 60; i++)

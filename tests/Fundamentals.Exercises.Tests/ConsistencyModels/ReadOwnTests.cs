@@ -19,6 +19,32 @@ public sealed class ReadOwnTests() : AnswerTests<Func<StoreClient, string, long,
         ("An equal version is fresh enough", (client, key, written) => Read(client, key, found => Version(found) > written)),
         ("An equal version is fresh enough", (client, key, _) => Read(client, key, _ => false)),
         ("\"10\" comes before \"9\"", (client, key, written) => Read(client, key, found => string.CompareOrdinal(found ?? "0", $"{written}") >= 0)),
+        ("is ahead of the client's last write … dan", (client, key, written) =>
+            Read(client, key, found => written == 0 || Version(found) == written)),
+        ("when neither server responds", async (client, key, written) =>
+        {
+            var isReplicaDown = false;
+            try
+            {
+                return await Read(client, key, found => Version(found) >= written, isCaught: _ => isReplicaDown = true);
+            }
+            catch (TimeoutException) when (isReplicaDown)
+            {
+                return null;
+            }
+        }),
+        ("doesn't restore client.Replica … threw TimeoutException", async (client, key, written) =>
+        {
+            try
+            {
+                return await Read(client, key, found => Version(found) >= written);
+            }
+            catch (TimeoutException)
+            {
+                client.Replica = "primary";
+                throw;
+            }
+        }),
         ("doesn't restore client.Replica", async (client, key, written) =>
         {
             var found = await client.Read(key);
@@ -29,14 +55,14 @@ public sealed class ReadOwnTests() : AnswerTests<Func<StoreClient, string, long,
         }),
         ("when the primary is unavailable", async (client, key, written) =>
         {
-            var found = await client.Read(key);
+            string? stale = null;
             try
             {
-                return Version(found) >= written ? found : await Read(client, key, _ => false, skipNear: true);
+                return await Read(client, key, found => Version(stale = found) >= written);
             }
-            catch (TimeoutException)
+            catch (TimeoutException) when (stale is not null)
             {
-                return found;
+                return stale;
             }
         }),
         ("doesn't fall back to the primary", (client, key, written) => Read(client, key, found => Version(found) >= written, isCaught: _ => false)),

@@ -58,6 +58,17 @@ public sealed class ChargeOnceTests() : AnswerTests<Func<Func<Charge, string>, I
                     last.RemoveAt(0);
             };
         })),
+        ("forgot a key … five minutes after", Serve(() =>
+        {
+            Dictionary<string, (string Receipt, DateTimeOffset ExpiresAt)> saved = [];
+            return (node, message, pay) =>
+            {
+                var charge = (Charge)message.Body;
+                if (saved.GetValueOrDefault(charge.Key).ExpiresAt < node.Now)
+                    saved[charge.Key] = (pay(charge), node.Now.AddMinutes(1));
+                node.Reply(message, saved[charge.Key].Receipt);
+            };
+        })),
         ("node.Reply", Serve(() =>
         {
             Dictionary<string, string> receipts = [];

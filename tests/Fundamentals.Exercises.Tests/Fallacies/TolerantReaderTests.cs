@@ -4,7 +4,7 @@ using System.Text.Json.Serialization;
 
 namespace Fundamentals.Exercises.Tests.Fallacies;
 
-public sealed class TolerantReaderTests() : AnswerTests<Func<string, OrderPlaced?>>(Chapter01.TolerantReader, cases: 83)
+public sealed class TolerantReaderTests() : AnswerTests<Func<string, OrderPlaced?>>(Chapter01.TolerantReader, cases: 88)
 {
     protected override Answers RightAnswers =>
     [
@@ -94,6 +94,12 @@ public sealed class TolerantReaderTests() : AnswerTests<Func<string, OrderPlaced
         ("19.999", json => Safely(() => ByElements(json, total => (int)Math.Min(int.MaxValue, Math.Round(total.GetDecimal() * 100))))),
         ("too large for an int", json =>
             Read(json) is { Total: { Amount: { } amount, Currency: not null } } && amount * 100 % 1 != 0 ? null : Truncating(json)),
+        ("falls back to cents … 19.999", json =>
+            Right(json) ?? (Read(json) is { } wire ? FromWire(wire with { Total = null }) : null)),
+        ("an order can be free", json => Right(json) is { Cents: > 0 } order ? order : null),
+        ("an order can be free", json => Read(json) is { Total.Amount: 0 } ? null : Right(json)),
+        ("an order can be free", json =>
+            Read(json) is { Total.Amount: 0, Cents: not null } wire ? FromWire(wire with { Total = null }) : Right(json)),
         ("an incomplete total", json =>
             Read(json) is { Total: { } total } && (total.Amount is null || total.Currency is null) ? null : Right(json)),
         ("mixes the two versions", json =>
