@@ -7,38 +7,45 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
 {
     private const string Notebook = "00-start-here.ipynb";
 
-    // Ann writes five times while copies are lost and reordered. A run is wrong if right goes back or stays behind.
-    private const string CountWrongRuns = """
-        int CountWrongRuns(Func<string, IStateMachine> createStore) => Enumerable.Range(1, 100).Count(seed =>
-        {
-            var sim = new Simulation((ulong)seed);
-            sim.RecordState();
-            sim.AddNode("left", createStore("right"));
-            sim.AddNode("right", createStore("left"));
-            sim.Network.Link("left", "right").Options =
-                new() { Loss = 0.3, Latency = Latency.Exponential(500.Milliseconds) };
-            sim.AddClient("Ann", async ann =>
+    // Ann writes from five tabs, on a lossy link. A run is wrong if right goes back or stays behind.
+    private static readonly string FindFailingSeeds = $$"""
+        string FindFailingSeeds(Func<string, IStateMachine> createStore, params FaultKind[] except) =>
+            Unstaged.FailingSeeds({{Sweep.Of(300, 40)}}, 4.Seconds, faults =>
             {
-                for (var books = 1; books <= 5; books++)
-                    await ann.Call("left", new Write("cart", $"{books} books"));
+                var sim = new Simulation(faults.Seed);
+                sim.RecordState();
+                sim.AddNode("left", createStore("right"));
+                sim.AddNode("right", createStore("left"));
+                sim.Network.Link("left", "right").Options =
+                    new() { Loss = 0.3, Latency = Latency.Exponential(500.Milliseconds) };
+                faults.Inject(sim, ["left", "right"], except);
+                foreach (var (tab, at) in faults.CallTimes(5).Index())
+                {
+                    sim.AddClient($"tab {tab}", async ann =>
+                    {
+                        await ann.Delay(at);
+                        ann.Send("left", new Write("cart", $"{tab % 3} books"));
+                    });
+                }
+                sim.RunFor(25.Seconds);
+                var held = sim.Trace.States.Where(change => change.State.Value is not null)
+                    .ToLookup(change => change.Node, change => change.State.Value!);
+                var versions = held["right"].Select(cart => int.Parse(cart.Split('v')[1])).ToList();
+                return held["right"].LastOrDefault() != held["left"].LastOrDefault()
+                    || !versions.SequenceEqual(versions.Order());
             });
-            sim.RunFor(20.Seconds);
-            var held = sim.Trace.States.Where(change => change.Node == "right")
-                .Select(change => change.State.Value).OfType<string>().ToList();
-            return held[^1] != "5 books v5" || !held.SequenceEqual(held.Order());
-        });
         """;
 
     [Fact]
-    public async Task VersionedStore_OnALossyNetwork_ConvergesOnlyWithItsVersionCheck()
+    public async Task VersionedStore_UnderUnstagedFaults_ConvergesOnlyWithItsVersionCheckAndNoCrash()
     {
-        await chapter.RunAsync(CountWrongRuns);
-        await chapter.RunAsync(chapter.Source("versioned")
+        await chapter.RunAsync($"{UnstagedFaults.Cell}\n{FindFailingSeeds}\n" + chapter.Source("versioned")
             .Replace("VersionedStore", "UncheckedStore", StringComparison.Ordinal)
             .Replace(" && copy.Version > held.Version", "", StringComparison.Ordinal));
 
-        Assert.Equal("0", await chapter.RunAsync("CountWrongRuns(peer => new VersionedStore(peer))"));
-        Assert.Equal("100", await chapter.RunAsync("CountWrongRuns(peer => new UncheckedStore(peer))"));
+        Assert.Equal("", await chapter.RunAsync("FindFailingSeeds(peer => new VersionedStore(peer), FaultKind.Crash)"));
+        Assert.NotEqual("", await chapter.RunAsync("FindFailingSeeds(peer => new VersionedStore(peer))"));
+        Assert.NotEqual("", await chapter.RunAsync("FindFailingSeeds(peer => new UncheckedStore(peer), FaultKind.Crash)"));
     }
 
     [Fact]
