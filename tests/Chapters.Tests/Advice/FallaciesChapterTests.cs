@@ -1,37 +1,116 @@
 namespace Chapters.Tests.Advice;
 
-/// <summary>Chapter 01's idempotency key keeps the guarantee that the text claims for it.</summary>
+/// <summary>Chapter 01's fixes keep the guarantees that the text claims for them.</summary>
 [Trait("Runs", "InCi")]
 public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     : IClassFixture<FallaciesChapterTests.Chapter>
 {
-    // Requests are lost, or overtaken by their retries. A run is wrong if a charge is repeated or is missing.
-    private const string CountWrongRuns = """
-        int CountWrongRuns(Func<HttpCall, HttpReply> handler) => Enumerable.Range(1, 100).Count(seed =>
+    // Customers click several times for one order. A run is wrong if a charge is repeated or is missing.
+    private static readonly string FindWrongCharges = $$"""
+        string FindWrongCharges(Func<Client, string, Task<PaymentResult>> pay, Func<HttpCall, HttpReply> handler) =>
+            Unstaged.FailingSeeds({{Sweep.Of(150, 20)}}, 4.Seconds, faults =>
+            {
+                List<string> confirmed = [];
+                async Task Click(Client shop, TimeSpan at, int click)
+                {
+                    await shop.Delay(at);
+                    if (await pay(shop, $"order {click / 2}") == PaymentResult.Paid)
+                        confirmed.Add($"order {click / 2}");
+                }
+                async Task RunShop(Client shop)
+                {
+                    faults.Inject(shop.Simulation, ["payment", "idle"]);
+                    await Task.WhenAll(faults.CallTimes(20).Select((at, click) => Click(shop, at, click)));
+                    await shop.Delay(1.Hours);
+                }
+                var link = new LinkOptions { Loss = 0.2, Latency = Latency.LogNormal(50.Milliseconds, 1.5) };
+                Simulate(faults.Seed, link, RunShop, ("payment", HttpService.From(handler)), ("idle", HttpService.From(handler)));
+                return confirmed is [] || charges.Distinct().Count() < charges.Count || confirmed.Except(charges).Any();
+            });
+        """;
+
+    // The catalog moves amid faults and parallel calls. Once all is calm, only the next call may still fail.
+    private static readonly string FindStuckClients = $$"""
+        string FindStuckClients(bool evictOnError) => Unstaged.FailingSeeds({{Sweep.Of(150, 20)}}, 4.Seconds, faults =>
         {
-            List<string> confirmed = [];
+            var (current, hasRecovered) = ("catalog-1", false);
             async Task RunShop(Client shop)
             {
-                for (var i = 1; i <= 20; i++)
+                var (sim, client) = (shop.Simulation, new CatalogClient(shop, ttl: 1.Hours, evictOnError));
+                async Task CallAt(TimeSpan at)
                 {
-                    if (await PayWithRetries(shop, $"order {i}") == PaymentResult.Paid)
-                        confirmed.Add($"order {i}");
+                    await shop.Delay(at);
+                    await client.TryCall();
                 }
-                await shop.Delay(1.Hours);
+                faults.Inject(sim, ["registry", "catalog-2"], FaultKind.Crash, FaultKind.Isolate);
+                sim.At(faults.CallTimes(1)[0], () => current = "catalog-2");
+                sim.Network.Install(message =>
+                    message.To == "catalog-1" && current != "catalog-1" ? DeliveryDecision.Drop("lost") : null);
+                await Task.WhenAll(faults.CallTimes(12).Select(CallAt).Append(shop.Delay(6.Seconds)));
+                hasRecovered = await client.TryCall() || await client.TryCall();
             }
-            var link = new LinkOptions { Loss = 0.2, Latency = Latency.LogNormal(50.Milliseconds, 1.5) };
-            Simulate((ulong)seed, link, RunShop, ("payment", HttpService.From(handler)));
-            return charges.Distinct().Count() < charges.Count || confirmed.Except(charges).Any();
+            var (server, registry) = (HttpService.From(_ => HttpReply.Of(200)), HttpService.From(_ => HttpReply.OfText(current)));
+            Simulate(faults.Seed, new(), RunShop, ("registry", registry), ("catalog-1", server), ("catalog-2", server));
+            return !hasRecovered;
         });
         """;
 
     [Fact]
-    public async Task Retries_OnALossyAndSlowNetwork_ChargeOnceOnlyWithTheKeyCheck()
+    public async Task Retries_UnderUnstagedFaults_ChargeOnceOnlyWithTheKeyCheck()
     {
-        await chapter.RunAsync(CountWrongRuns);
+        await chapter.RunAsync(FindWrongCharges);
 
-        Assert.Equal("0", await chapter.RunAsync("CountWrongRuns(ChargeOncePerKey)"));
-        Assert.Equal("100", await chapter.RunAsync("CountWrongRuns(ChargeCard)"));
+        Assert.Equal("", await chapter.RunAsync("FindWrongCharges(PayWithRetries, ChargeOncePerKey)"));
+        Assert.NotEqual("", await chapter.RunAsync("FindWrongCharges(PayWithRetries, ChargeCard)"));
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task PollyRetries_UnderUnstagedFaults_ChargeOnce()
+    {
+        await chapter.RunCellsAsync("retry");
+
+        Assert.Equal("", await chapter.RunAsync($"{FindWrongCharges}\nFindWrongCharges(PayWithPolly, ChargeOncePerKey)"));
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task CatalogClient_UnderUnstagedFaultsWithTheRegistryUp_RecoversOnlyWithEviction()
+    {
+        await chapter.RunAsync($"{chapter.Source("address-book")}\n{FindStuckClients}");
+
+        Assert.Equal("", await chapter.RunAsync("FindStuckClients(evictOnError: true)"));
+        Assert.NotEqual("", await chapter.RunAsync("FindStuckClients(evictOnError: false)"));
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task CheckMacAndNonce_GivenRepeatsAndForgeriesInAnyOrder_AcceptsEachRealOrderOnce()
+    {
+        await chapter.RunCellsAsync("webhooks", "draw-webhooks", "sign", "mac");
+
+        Assert.Equal("", await chapter.RunAsync("""
+            Unstaged.FailingSeeds(100, 1.Seconds, faults =>
+            {
+                var real = Enumerable.Range(1, 5).Select(nonce => $"{nonce}: 20 EUR to Bob").ToList();
+                var seenNonces = new HashSet<string>();
+                var accepted = real
+                    .SelectMany(order => new[] { order, order, order.Replace("Bob", "Eve"), $"9{order}" },
+                        (order, text) => (Text: text, Mac: ComputeMac(order)))
+                    .OrderBy(_ => faults.Random.NextDouble())
+                    .Where(message => CheckMacAndNonce(message.Text, message.Mac, seenNonces));
+                return !accepted.Select(message => message.Text).Order().SequenceEqual(real);
+            })
+            """));
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task ProductList_CompressedWhole_IsSeveralTimesLargerThanTheFieldsShown()
+    {
+        await chapter.RunCellsAsync("rename", "egress", "send-less");
+
+        Assert.Equal("True", await chapter.RunAsync("TransportCost.Compress(wholeEntities).Length > 2 * shownFields.Length"));
     }
 
     [Fact]
@@ -51,7 +130,10 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
 
     public sealed class Chapter() : ReaderSession("01-fallacies.ipynb")
     {
-        public override async ValueTask InitializeAsync() => await RunCellsAsync(
-            "setup", "world-run", "sell", "naive", "buy-run", "retry-loop", "key-check");
+        public override async ValueTask InitializeAsync()
+        {
+            await RunCellsAsync("setup", "world-run", "sell", "naive", "buy-run", "retry-loop", "key-check");
+            await RunAsync(UnstagedFaults.Cell);
+        }
     }
 }
