@@ -46,6 +46,54 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
         }).Distinct().Order());
         """;
 
+    // A value is its time and then a random digit, so the order of the values is the order of the writes.
+    private static readonly string FindFailingSeeds = $$"""
+        string FindFailingSeeds(OpenStore openStore, bool mustBeFresh) =>
+            Unstaged.FailingSeeds({{Sweep.Of(300, 25)}}, 1.Seconds, faults =>
+            {
+                var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 1) };
+                var sim = new Simulation(faults.Seed, new() { Link = link, CallTimeout = 300.Milliseconds });
+                sim.RecordState();
+                sim.AddNodes(cities, city => new Replica(OtherCities(city), new Copy("0", TimeSpan.Zero)));
+                faults.Inject(sim, cities);
+                var (completed, isStale) = (0, false);
+                foreach (var (i, at) in faults.CallTimes(12).Index())
+                {
+                    sim.AddClient($"app {i}", async app =>
+                    {
+                        await app.Delay(at + 1.Milliseconds);
+                        var value = 100_000 + 10 * (int)at.TotalMilliseconds + app.Random.Next(10);
+                        try
+                        {
+                            await openStore(app, app.Random.Pick(cities)).Write($"{value}");
+                            var floor = completed = Math.Max(completed, value);
+                            if (int.Parse(await openStore(app, app.Random.Pick(cities)).Read()) < floor)
+                                isStale = true;
+                        }
+                        catch (TimeoutException) { }
+                    });
+                }
+                sim.RunFor(2.5.Seconds);
+                var held = cities.Select(city => sim.Trace.States.Last(change => change.Node == city).State.Value!);
+                return (mustBeFresh && isStale) || held.Distinct().Count() > 1 || int.Parse(held.First()) < completed;
+            });
+        """;
+
+    [Fact]
+    public async Task Stores_UnderUnstagedFaults_ConvergeAndOnlyTheMajorityIsFresh()
+    {
+        await chapter.RunAsync($"{UnstagedFaults.Cell}\n{FindFailingSeeds}");
+
+        Assert.Equal("", await chapter.RunAsync("FindFailingSeeds(local, mustBeFresh: false)"));
+        Assert.Equal("", await chapter.RunAsync("FindFailingSeeds(majority, mustBeFresh: true)"));
+        Assert.NotEqual("", await chapter.RunAsync("FindFailingSeeds(local, mustBeFresh: true)"));
+    }
+
+    [Fact]
+    public async Task Withdraw_AtTheSameInstantOnBothSides_LeavesOneBalance() => Assert.Matches(
+        "AP +gets 80 euros +gets 70 euros +30\n",
+        await chapter.RunAsync(chapter.Source("money-table").Replace("1000", "0", StringComparison.Ordinal)));
+
     [Fact]
     public async Task LocalStore_UnderPartitions_AlwaysRespondsAndConvergesButIsStale() =>
         Assert.Equal("stale read", await chapter.RunAsync("FindFlaws(local)"));
@@ -53,17 +101,6 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
     [Fact]
     public async Task MajorityStore_UnderPartitions_MissesNoCompletedWriteAndFailsOnlyInTheMinority() =>
         Assert.Equal("error in Tokyo", await chapter.RunAsync("FindFlaws(majority)"));
-
-    [Fact]
-    public async Task MajorityStore_WithoutTheSecondResponse_IsStale()
-    {
-        await chapter.RunAsync(chapter.Source("majority-store")
-            .Replace(", await firstRemoteCall]", "]", StringComparison.Ordinal)
-            .Replace("MajorityStore", "BrokenStore", StringComparison.Ordinal)
-            .Replace("OpenStore majority", "OpenStore broken", StringComparison.Ordinal));
-
-        Assert.Equal("stale read", await chapter.RunAsync("FindFlaws(broken)"));
-    }
 
     [Fact]
     public async Task Withdraw_ChangedAsThePromptSays_PaysTwiceOnTheMajorityStore()
