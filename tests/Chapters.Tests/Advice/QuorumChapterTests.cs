@@ -4,53 +4,64 @@ namespace Chapters.Tests.Advice;
 [Trait("Runs", "InCi")]
 public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : IClassFixture<QuorumChapterTests.Chapter>
 {
-    // Three clients write and read the card at once, on a network whose delays vary a lot.
-    private const string CountViolations = """
-        int CountViolations(Func<Client, Task<Copy>> read) => Enumerable.Range(1, 300).Count(seed =>
-        {
-            var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 2) };
-            var sim = new Simulation((ulong)seed, new() { Link = link, Trace = false, CallTimeout = 1.Hours });
-            foreach (var city in cities)
-                sim.AddNode(city, new CardReplica());
-            List<(long Start, long End, Copy Copy)> reads = [];
-            foreach (var id in new[] { 1, 2, 3 })
+    // Nine clients each write once and then read. A call that times out has an unknown outcome.
+    private static readonly string FindFailingSeeds = $$"""
+        string FindFailingSeeds(
+            Func<Client, int, Task> write, Func<Client, Task<Copy>> read, Func<History, bool> isRight) =>
+            Unstaged.FailingSeeds({{Sweep.Of(500, 50)}}, 1.Seconds, faults =>
             {
-                sim.AddClient($"client {id}", async app =>
+                var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 2) };
+                var sim = new Simulation(faults.Seed, new() { Link = link, Trace = false });
+                sim.AddNodes(cities, _ => new CardReplica());
+                faults.Inject(sim, cities);
+                var recorder = new HistoryRecorder(sim);
+                foreach (var (i, at) in faults.CallTimes(9).Index())
                 {
-                    for (var i = 0; i < 12; i++)
+                    sim.AddClient($"client {i}", async app =>
                     {
-                        if (i % 4 == 0)
-                            await WriteWithNextVersion(app, $"{id}-{i}", id);
-                        var start = sim.EventCount;
-                        var copy = await read(app);
-                        reads.Add((start, sim.EventCount, copy));
-                    }
-                });
-            }
-            sim.RunUntilIdle();
-            return reads.Any(first => reads.Any(next =>
-                (first.End < next.Start && next.Copy.Version < first.Copy.Version)
-                || (first.Copy.Version == next.Copy.Version && first.Copy != next.Copy)));
-        });
+                        await app.Delay(at);
+                        try
+                        {
+                            await recorder.Record(app.Name, "write", "card", $"{i + 1}", () => write(app, i + 1));
+                            for (var reads = 0; reads < 6; reads++)
+                            {
+                                await recorder.Record(app.Name, "read", "card", null, () => read(app),
+                                    output: copy => copy.Value == "active" ? null : copy.Value);
+                            }
+                        }
+                        catch (TimeoutException) { }
+                    });
+                }
+                sim.RunUntilIdle();
+                return !isRight(recorder.History);
+            });
+
+        string FindNonLinearizable(Func<Client, Task<Copy>> read) => FindFailingSeeds(
+            (app, id) => WriteWithNextVersion(app, $"{id}", id), read,
+            history => Linearizability.Check(history, new RegisterModel()).IsSatisfied);
+
+        string FindStale(int w, int r) => FindFailingSeeds(
+            (app, id) => WriteCard(app, new Copy($"{id}", Version: id + 1), w), app => ReadCard(app, r),
+            history => !history.Operations.Any(read => read is { Action: "read", Outcome: Outcome.Ok }
+                && history.Operations.Any(write => write is { Action: "write", Outcome: Outcome.Ok }
+                    && write.Precedes(read) && string.CompareOrdinal($"{read.Output}", $"{write.Input}") < 0)));
         """;
 
     [Fact]
-    public async Task ReadCard_AfterACompletedWrite_IsStaleOnlyWithoutAStrictQuorum() =>
+    public async Task ReadCard_UnderUnstagedFaults_IsStaleOnlyWithoutAStrictQuorum() =>
         Assert.Equal("1/1 1/2 2/1", await chapter.RunAsync("""
             string.Join(' ',
                 from w in Enumerable.Range(1, 3)
                 from r in Enumerable.Range(1, 3)
-                where CountStaleReads(w, r, runs: 300) > 0
+                where FindStale(w, r) != ""
                 select $"{w}/{r}")
             """));
 
     [Fact]
-    public async Task ConcurrentWriters_ReadsNeverGoBackward_OnlyWithReadRepair()
+    public async Task Abd_UnderUnstagedFaults_IsLinearizableOnlyWithReadRepair()
     {
-        await chapter.RunAsync(CountViolations);
-
-        Assert.Equal("0", await chapter.RunAsync("CountViolations(ReadWithRepair)"));
-        Assert.NotEqual("0", await chapter.RunAsync("CountViolations(app => ReadCard(app, r: 2))"));
+        Assert.Equal("", await chapter.RunAsync("FindNonLinearizable(ReadWithRepair)"));
+        Assert.NotEqual("", await chapter.RunAsync("FindNonLinearizable(app => ReadCard(app, r: 2))"));
     }
 
     [Fact]
@@ -63,8 +74,12 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
 
     public sealed class Chapter() : ReaderSession("03-pacelc.ipynb")
     {
-        public override async ValueTask InitializeAsync() => await RunCellsAsync(
-            "setup", "system", "replica", "ask-all", "replay", "freeze-then-pay", "draw", "count-stale", "reactivate",
-            "read-twice", "repaired", "next-version");
+        public override async ValueTask InitializeAsync()
+        {
+            await RunCellsAsync(
+                "setup", "system", "replica", "ask-all", "replay", "freeze-then-pay", "draw", "reactivate", "read-twice",
+                "repaired", "next-version");
+            await RunAsync($"{UnstagedFaults.Cell}\n{FindFailingSeeds}");
+        }
     }
 }
