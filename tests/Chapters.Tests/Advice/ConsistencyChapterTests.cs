@@ -5,95 +5,119 @@ namespace Chapters.Tests.Advice;
 public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chapter)
     : IClassFixture<ConsistencyChapterTests.Chapter>
 {
-    // Ann saves and loads, and Bob only loads, each time from a random replica.
-    private const string CheckSessions = """
-        string CheckSessions()
+    // Ann saves rising numbers in one tab while four others load. The text assumes that no Save is duplicated.
+    private static readonly string CheckSessions = $$"""
+        var brokenGuarantees = new SortedSet<string>();
+        Unstaged.FailingSeeds({{Sweep.Of(300, 30)}}, 1.Seconds, faults =>
         {
-            var histories = Enumerable.Range(1, 40).Select(seed =>
+            var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 1.5) };
+            var sim = BuildShop(new() { Link = link, Trace = false, CallTimeout = 1.Hours }, faults.Seed);
+            faults.Inject(sim, ["Primary", "Replica A", "Replica B"], FaultKind.Duplicate);
+            foreach (var user in new[] { "Ann", "Bob" })
+            {
+                sim.AddClient(user, async app =>
+                {
+                    var (session, saved, seen) = (new Session(app), 0, 0);
+                    async Task UseTab(TimeSpan at, int tab)
+                    {
+                        await app.Delay(at / 10);
+                        for (var i = 1; i <= 15; i++)
+                        {
+                            if (user == "Ann" && tab == 0)
+                            {
+                                await session.SaveAddress($"{i}");
+                                saved = i;
+                            }
+                            var (savedBefore, seenBefore) = (saved, seen);
+                            int.TryParse(await session.LoadAddress(app.Random.Pick(["Replica A", "Replica B"])), out var loaded);
+                            seen = Math.Max(seen, loaded);
+                            if (loaded < savedBefore)
+                                brokenGuarantees.Add("read-your-writes");
+                            if (loaded < seenBefore)
+                                brokenGuarantees.Add("monotonic reads");
+                        }
+                    }
+                    try { await Task.WhenAll(faults.CallTimes(5).Select(UseTab)); }
+                    catch (TimeoutException) { }
+                });
+            }
+            sim.RunUntilIdle();
+            return false;
+        });
+        string.Join(", ", brokenGuarantees)
+        """;
+
+    // Users read and write three keys, each in one region, while messages overtake each other.
+    private static readonly string CheckRegions = $$"""
+        string CheckRegions(Func<string[], Region> create, params FaultKind[] except)
+        {
+            var flaws = new SortedSet<string>();
+            Unstaged.FailingSeeds({{Sweep.Of(300, 30)}}, 400.Milliseconds, faults =>
             {
                 var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 1.5) };
-                var sim = BuildShop(new() { Link = link, Trace = false, CallTimeout = 1.Hours }, (ulong)seed);
+                var sim = new Simulation(faults.Seed, new() { Link = link, Trace = false, CallTimeout = 1.Hours });
                 var recorder = new HistoryRecorder(sim);
-                foreach (var user in new[] { "Ann", "Bob" })
+                string[] names = ["a", "b", "c"];
+                var regions = names.ToDictionary(name => name, name => create([.. names.Except([name])]));
+                sim.AddNodes(names, name => regions[name]);
+                faults.Inject(sim, names, except);
+                foreach (var (user, at) in faults.CallTimes(6).Index())
                 {
-                    sim.AddClient(user, async app =>
+                    sim.AddClient($"user {user}", async app =>
                     {
-                        var session = new Session(app);
-                        for (var i = 0; i < 20; i++)
+                        await app.Delay(at / 2);
+                        var home = names[user % 3];
+                        for (var i = 0; i < 5; i++)
                         {
-                            if (user == "Ann" && i % 2 == 0)
-                                await recorder.Record(user, "write", "address", $"{i}", () => session.SaveAddress($"{i}"));
-                            var replica = app.Random.NextDouble() < 0.5 ? "Replica A" : "Replica B";
-                            await recorder.Record(user, "read", "address", null, () => session.LoadAddress(replica),
-                                output: address => address == "Elm St" ? null : address);
+                            var write = new Write(app.Random.Pick(names), $"{user}-{i}");
+                            try { await recorder.Record(app.Name, "write", write.Key, write.Value, () => (Task)app.Call(home, write)); }
+                            catch (TimeoutException) { return; }
+                            foreach (var key in names)
+                                recorder.Begin(app.Name, "read", key).Ok(regions[home].ValueOf(key));
                         }
                     });
                 }
                 sim.RunUntilIdle();
-                return recorder.History;
-            }).ToList();
-            return string.Join(", ", new[] { "linearizable", "read-your-writes", "monotonic-reads" }
-                .Where(model => histories.Exists(history => !ConsistencyModel.Named(model).Check(history).IsSatisfied)));
+                if (!ConsistencyModel.Named("causal").Check(recorder.History).IsSatisfied)
+                    flaws.Add("not causal");
+                if (names.Any(key => regions.Values.DistinctBy(region => region.ValueOf(key)).Count() > 1))
+                    flaws.Add("no convergence");
+                return false;
+            });
+            return string.Join(", ", flaws);
         }
 
-        CheckSessions()
-        """;
-
-    // One user per region reads and writes three keys, while messages overtake each other.
-    private const string CheckRegions = """
-        string CheckRegions(Func<string[], Region> create) => string.Join(", ", Enumerable.Range(1, 60).SelectMany(seed =>
-        {
-            var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 1.5) };
-            var sim = new Simulation((ulong)seed, new() { Link = link, Trace = false, CallTimeout = 1.Hours });
-            var recorder = new HistoryRecorder(sim);
-            string[] names = ["a", "b", "c"];
-            var regions = names.ToDictionary(name => name, name => create([.. names.Except([name])]));
-            foreach (var (name, region) in regions)
-            {
-                sim.AddNode(name, region);
-                sim.AddClient($"user {name}", async app =>
-                {
-                    for (var i = 0; i < 8; i++)
-                    {
-                        var write = new Write(names[(int)(app.Random.NextDouble() * 3)], $"{name}{i}");
-                        await recorder.Record(app.Name, "write", write.Key, write.Value, () => (Task)app.Call(name, write));
-                        foreach (var key in names)
-                            recorder.Begin(app.Name, "read", key).Ok(region.ValueOf(key));
-                    }
-                });
-            }
-            sim.RunUntilIdle();
-            var isCausal = ConsistencyModel.Named("causal").Check(recorder.History).IsSatisfied;
-            var agree = names.All(key => regions.Values.DistinctBy(region => region.ValueOf(key)).Count() == 1);
-            return new[] { isCausal ? "" : "not causal", agree ? "" : "no convergence" };
-        }).Where(flaw => flaw != "").Distinct().DefaultIfEmpty("none"));
+        FaultKind[] lossy = [FaultKind.Partition, FaultKind.PartitionOneWay, FaultKind.Isolate, FaultKind.Crash];
         """;
 
     [Theory]
-    [InlineData("// In a web app", "linearizable")]
-    [InlineData("Token = copy.Position;", "linearizable, monotonic-reads")]
-    [InlineData("Token = saved.Position;", "linearizable, read-your-writes")]
-    public async Task Session_WithALineCommentedOut_ViolatesOnlyTheseModels(string line, string violated)
+    [InlineData("// In a web app", "//", "")]
+    [InlineData("RaiseToken(copy.Position);", "", "monotonic reads")]
+    [InlineData("RaiseToken(saved.Position);", "", "read-your-writes")]
+    [InlineData("Math.Max(Token, position)", "position", "monotonic reads, read-your-writes")]
+    public async Task Session_EditedAndUnderUnstagedFaults_BreaksOnlyTheseGuarantees(string find, string replace, string broken)
     {
-        await chapter.RunAsync(chapter.Source("session").Replace(line, "//", StringComparison.Ordinal));
+        var session = chapter.Source("session").Replace(find, replace, StringComparison.Ordinal);
 
-        Assert.Equal(violated, await chapter.RunAsync(CheckSessions));
+        Assert.Equal(broken, await chapter.RunAsync($"{session}\n{CheckSessions}"));
     }
 
+    // The text assumes that every update arrives. Without that, CausalRegion stays causal but stops converging.
     [Theory]
-    [InlineData("EventualRegion", "not causal")]
-    [InlineData("CausalRegion", "none")]
-    public async Task Regions_WithReorderedMessages_ConvergeAndAreCausalOnlyWithTheBuffer(string region, string flaws)
-    {
-        await chapter.RunAsync(CheckRegions);
-
-        Assert.Equal(flaws, await chapter.RunAsync($"CheckRegions(others => new {region}(others))"));
-    }
+    [InlineData("new EventualRegion(others), except: lossy", "not causal")]
+    [InlineData("new CausalRegion(others), except: lossy", "")]
+    [InlineData("new CausalRegion(others)", "no convergence")]
+    public async Task Regions_UnderUnstagedFaults_HaveOnlyTheseFlaws(string arguments, string flaws) =>
+        Assert.Equal(flaws, await chapter.RunAsync($"CheckRegions(others => {arguments})"));
 
     public sealed class Chapter() : ReaderSession("04-consistency-models.ipynb")
     {
-        public override async ValueTask InitializeAsync() => await RunCellsAsync(
-            "setup", "database", "draw-calls", "replay", "update", "region-data", "region", "eventual-region",
-            "causal-region");
+        public override async ValueTask InitializeAsync()
+        {
+            await RunCellsAsync(
+                "setup", "database", "draw-calls", "replay", "update", "region-data", "region", "eventual-region",
+                "causal-region");
+            await RunAsync($"{UnstagedFaults.Cell}\n{CheckRegions}");
+        }
     }
 }
