@@ -1,0 +1,121 @@
+using Fundamentals.Notebooks.Documents;
+
+namespace Chapters.Tests.Advice;
+
+/// <summary>A reader who breaks an essential rule of chapters 00 to 04 sees an experiment go wrong.</summary>
+[Trait("Runs", "InFull")]
+public sealed class FoundationRuleTests(FoundationRuleTests.Session session) : IClassFixture<FoundationRuleTests.Session>
+{
+    private const string Carts = "messages versioned-cart versioned annotate draw-retries versioned-run";
+    private const string Payments = "world-run sell naive buy-run retry-loop key-check naive-run retry-run key-table";
+    private const string Stores = "messages replica local-store shop replay draw majority-store";
+    private const string Sale = $"{Stores} available-run sale chart-sales compare-sales serve-run";
+    private const string Atms = $"{Stores} available-run atms money-table";
+    private const string Cards = "system replica ask-all replay freeze-then-pay draw";
+    private const string Sessions = "database draw-calls replay session";
+    private const string Regions = "update region-data region eventual-region causal-region";
+    private const string Laptop = $"{Regions} draw-regions ship ship-causal";
+
+    [Theory]
+    [InlineData(" && copy.Version > held.Version", "", "replaces “2 books v2” with “1 book v1”")]
+    [InlineData("held.Version + 1", "1", "right holds “1 book v1”")]
+    [InlineData("node.SetTimer(1.Seconds, held);", "", "never reaches right")]
+    public Task StartHere(string find, string replace, string result) =>
+        AssertEditShowsAsync("00-start-here", Carts, find, replace, result);
+
+    [Theory]
+    [InlineData(Payments, "if (processedKeys.Add(key))", "", "Retries and key +0 +0 +51")]
+    [InlineData(Payments, "Key\", orderId)", "Key\", $\"{shop.Now}\")", "Retries and key +0 +0 +51")]
+    [InlineData(Payments, "retry <= 5", "retry <= 0", "Retries and key +95 +49")]
+    [InlineData(Payments, "return PaymentResult.Unknown;", "return PaymentResult.Declined;", "Retries and key +95 +49")]
+    [InlineData("world-run address-book count-failures", "expiresAt = shop.Now;", "{ }", "True +51")]
+    [InlineData("webhooks draw-webhooks sign", "ComputeMac(text), mac)", "mac, mac)", "ship order 7 and order 8")]
+    [InlineData("webhooks draw-webhooks sign mac eve-run", " && seenNonces.Add(nonce)", "", "nonce +nothing +20 EUR to Bob, and")]
+    [InlineData("webhooks draw-webhooks sign mac eve-run", "IsAuthentic(order, mac) &&", "", "nonce +20 EUR to Eve")]
+    public Task Fallacies(string cells, string find, string replace, string result) =>
+        AssertEditShowsAsync("01-fallacies", cells, find, replace, result);
+
+    [Theory]
+    [InlineData($"{Stores} majority-run", ", await firstRemoteCall]", "]", "Bob gets the ticket")]
+    [InlineData(Sale, "copies.Max()", "copies.First()", "30% fail, up to 9.9 s stale")]
+    [InlineData(Sale, "AskMajority<string>(", "app.Call(city, ", "30% fail, up to 0.1 s stale")]
+    [InlineData(Atms, "node.Send(city, new Put(held));", "{ }", "20 or 100 or 30")]
+    [InlineData(Atms, "put.Copy.CompareTo(held) > 0", "true", "AP +gets 80 euros +gets 70 euros +(?!30\n)")]
+    public Task Cap(string cells, string find, string replace, string result) =>
+        AssertEditShowsAsync("02-cap", cells, find, replace, result);
+
+    [Fact]
+    public async Task Cap_WithoutTheTieBreak_ShowsTwoBalancesForSimultaneousWithdrawals()
+    {
+        await RunEditedAsync("02-cap", Atms, "string.CompareOrdinal(Value, other.Value)", "0");
+
+        Assert.Contains("20 or 30", await session.RunAsync("""WithdrawTwice(Withdraw, "Tokyo", bobDelayMs: 0)"""));
+    }
+
+    [Theory]
+    [InlineData("both-wait", "responses.MaxBy(copy => copy.Version)", "responses.First()", "sees “active”")]
+    [InlineData("both-wait", "waitFor: r", "waitFor: 1", "sees “active”")]
+    [InlineData("both-wait", "waitFor: w", "waitFor: 1", "Ann waits 1 ms")]
+    [InlineData("read-twice repaired", "await WriteCard(app, newest", "_ = WriteCard(app, newest", "and then “active”")]
+    [InlineData("read-twice repaired", "newest, w: 2", "newest, w: 1", "and then “active”")]
+    [InlineData("reactivate next-version", "newest.Version / 10 + 1", "1", "the checkout sees “active”")]
+    [InlineData("reactivate next-version two-writers", " + writerId", "", "Tokyo +active v10")]
+    [InlineData("reactivate next-version two-writers", "writerId: 3", "writerId: 7", "Tokyo +active v17")]
+    [InlineData("reactivate next-version two-writers", " && copy.Version > held.Version", "", "Frankfurt +active v13")]
+    public Task Pacelc(string cells, string find, string replace, string result) =>
+        AssertEditShowsAsync("03-pacelc", $"{Cards} {cells}", find, replace, result);
+
+    [Theory]
+    [InlineData($"{Sessions} with-token", "RaiseToken(saved.Position);", "", "Ann sees Elm St")]
+    [InlineData($"{Sessions} with-token", "copy.Position < Token", "false", "Ann sees Elm St")]
+    [InlineData($"{Sessions} two-loads", "RaiseToken(copy.Position);", "", "Oak St, then Elm St")]
+    [InlineData($"{Sessions} late-response", "Math.Max(Token, position)", "position", "Ann sees Oak Rd")]
+    [InlineData(Laptop, "DependsOn = [.. AppliedIds]", "DependsOn = []", "goes to Elm St")]
+    [InlineData(Laptop, "update.DependsOn.All(AppliedIds.Contains)", "true", "goes to Elm St")]
+    [InlineData($"{Regions} fast-clock", "Stamp = AppliedIds.Count", "", "Causal +Oak Rd, ship")]
+    public Task ConsistencyModels(string cells, string find, string replace, string result) =>
+        AssertEditShowsAsync("04-consistency-models", cells, find, replace, result);
+
+    private async Task AssertEditShowsAsync(string chapter, string cellIds, string find, string replace, string result)
+    {
+        var unedited = CellsOf(chapter, cellIds)[^1].Bundles().Last().Text;
+
+        var edited = await RunEditedAsync(chapter, cellIds, find, replace);
+
+        Assert.DoesNotMatch(result, unedited);
+        Assert.Matches(result, edited);
+    }
+
+    // Every case declares all that it uses, so they can share a session. Cells without an output compile together.
+    private async Task<string?> RunEditedAsync(string chapter, string cellIds, string find, string replace)
+    {
+        var cells = CellsOf(chapter, cellIds);
+        Assert.Single(cells, cell => cell.Source.Contains(find, StringComparison.Ordinal));
+        var (declarations, result) = ("", default(string));
+        foreach (var cell in cells)
+        {
+            var source = cell.Source.Replace(find, replace, StringComparison.Ordinal);
+            if (cell.Outputs.IsEmpty)
+            {
+                declarations += source + "\n";
+                continue;
+            }
+
+            await session.RunAsync(declarations);
+            (declarations, result) = ("", await session.RunAsync(source));
+        }
+
+        return result;
+    }
+
+    private static List<Cell> CellsOf(string chapter, string cellIds)
+    {
+        var cells = Book.Load($"{chapter}.ipynb").Cells;
+        return [.. cellIds.Split(' ').Select(id => cells.Single(cell => cell.Id == id))];
+    }
+
+    public sealed class Session() : ReaderSession("00-start-here.ipynb")
+    {
+        public override async ValueTask InitializeAsync() => await RunCellsAsync("setup");
+    }
+}
