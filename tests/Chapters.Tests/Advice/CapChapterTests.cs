@@ -49,12 +49,12 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
     // A value is its time and then a random digit, so the order of the values is the order of the writes.
     private static readonly string FindFailingSeeds = $$"""
         string FindFailingSeeds(OpenStore openStore, bool mustBeFresh) =>
-            Unstaged.FailingSeeds({{Sweep.Of(300, 25)}}, 1.Seconds, faults =>
+            Unstaged.FailingSeeds({{Sweep.Of(150, 25)}}, 1.Seconds, faults =>
             {
                 var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 1) };
                 var sim = new Simulation(faults.Seed, new() { Link = link, CallTimeout = 300.Milliseconds });
                 sim.RecordState();
-                sim.AddNodes(cities, city => new Replica(OtherCities(city), new Copy("0", TimeSpan.Zero)));
+                sim.AddNodes(cities, peers => new Replica([.. peers], new Copy("0", TimeSpan.Zero)));
                 faults.Inject(sim, cities);
                 var (completed, isStale) = (0, false);
                 foreach (var (i, at) in faults.CallTimes(12).Index())

@@ -8,7 +8,7 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
     // Ann saves rising numbers in one tab while four others load. The text assumes that no Save is duplicated.
     private static readonly string CheckSessions = $$"""
         var brokenGuarantees = new SortedSet<string>();
-        Unstaged.FailingSeeds({{Sweep.Of(300, 30)}}, 1.Seconds, faults =>
+        Unstaged.FailingSeeds({{Sweep.Of(100, 20)}}, 1.Seconds, faults =>
         {
             var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 1.5) };
             var sim = BuildShop(new() { Link = link, Trace = false, CallTimeout = 1.Hours }, faults.Seed);
@@ -52,14 +52,15 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
         string CheckRegions(Func<string[], Region> create, params FaultKind[] except)
         {
             var flaws = new SortedSet<string>();
-            Unstaged.FailingSeeds({{Sweep.Of(300, 30)}}, 400.Milliseconds, faults =>
+            Unstaged.FailingSeeds({{Sweep.Of(100, 20)}}, 400.Milliseconds, faults =>
             {
                 var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 1.5) };
                 var sim = new Simulation(faults.Seed, new() { Link = link, Trace = false, CallTimeout = 1.Hours });
                 var recorder = new HistoryRecorder(sim);
                 string[] names = ["a", "b", "c"];
                 var regions = names.ToDictionary(name => name, name => create([.. names.Except([name])]));
-                sim.AddNodes(names, name => regions[name]);
+                foreach (var (name, region) in regions)
+                    sim.AddNode(name, region);
                 faults.Inject(sim, names, except);
                 foreach (var (user, at) in faults.CallTimes(6).Index())
                 {

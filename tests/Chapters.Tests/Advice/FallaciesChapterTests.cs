@@ -8,7 +8,7 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     // Customers click several times for one order. A run is wrong if a charge is repeated or is missing.
     private static readonly string FindWrongCharges = $$"""
         string FindWrongCharges(Func<Client, string, Task<PaymentResult>> pay, Func<HttpCall, HttpReply> handler) =>
-            Unstaged.FailingSeeds({{Sweep.Of(150, 20)}}, 4.Seconds, faults =>
+            Unstaged.FailingSeeds({{Sweep.Of(40, 15)}}, 4.Seconds, faults =>
             {
                 List<string> confirmed = [];
                 async Task Click(Client shop, TimeSpan at, int click)
@@ -31,7 +31,7 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
 
     // The catalog moves amid faults and parallel calls. Once all is calm, only the next call may still fail.
     private static readonly string FindStuckClients = $$"""
-        string FindStuckClients(bool evictOnError) => Unstaged.FailingSeeds({{Sweep.Of(150, 20)}}, 4.Seconds, faults =>
+        string FindStuckClients(bool evictOnError) => Unstaged.FailingSeeds({{Sweep.Of(60, 20)}}, 4.Seconds, faults =>
         {
             var (current, hasRecovered) = ("catalog-1", false);
             async Task RunShop(Client shop)

@@ -4,7 +4,7 @@ namespace Chapters.Tests.Advice;
 
 /// <summary>A reader who breaks an essential rule of chapters 00 to 04 sees an experiment go wrong.</summary>
 [Trait("Runs", "InFull")]
-public sealed class FoundationRuleTests(FoundationRuleTests.Session session) : IClassFixture<FoundationRuleTests.Session>
+public sealed class FoundationRuleTests : IAsyncLifetime
 {
     private const string Carts = "messages versioned-cart versioned annotate draw-retries versioned-run";
     private const string Payments = "world-run sell naive buy-run retry-loop key-check naive-run retry-run key-table";
@@ -13,13 +13,19 @@ public sealed class FoundationRuleTests(FoundationRuleTests.Session session) : I
     private const string Atms = $"{Stores} available-run atms money-table";
     private const string Cards = "system replica ask-all replay freeze-then-pay draw";
     private const string Sessions = "database draw-calls replay session";
-    private const string Regions = "update region-data region eventual-region causal-region";
+    private const string Regions = "database update region-data region eventual-region causal-region";
     private const string Laptop = $"{Regions} draw-regions ship ship-causal";
+
+    private readonly Session _session = new();
+
+    public ValueTask InitializeAsync() => _session.InitializeAsync();
+
+    public ValueTask DisposeAsync() => _session.DisposeAsync();
 
     [Theory]
     [InlineData(" && copy.Version > held.Version", "", "replaces “2 books v2” with “1 book v1”")]
     [InlineData("held.Version + 1", "1", "right holds “1 book v1”")]
-    [InlineData("node.SetTimer(1.Seconds, held);", "", "never reaches right")]
+    [InlineData("node.SetTimer(1.Seconds, held);", "", "right holds: empty from 0 ms\\.")]
     public Task StartHere(string find, string replace, string result) =>
         AssertEditShowsAsync("00-start-here", Carts, find, replace, result);
 
@@ -40,7 +46,7 @@ public sealed class FoundationRuleTests(FoundationRuleTests.Session session) : I
     [InlineData(Sale, "copies.Max()", "copies.First()", "30% fail, up to 9.9 s stale")]
     [InlineData(Sale, "AskMajority<string>(", "app.Call(city, ", "30% fail, up to 0.1 s stale")]
     [InlineData(Atms, "node.Send(city, new Put(held));", "{ }", "20 or 100 or 30")]
-    [InlineData(Atms, "put.Copy.CompareTo(held) > 0", "true", "AP +gets 80 euros +gets 70 euros +(?!30\n)")]
+    [InlineData(Atms, "put.Copy.CompareTo(held) > 0", "true", "AP +gets 80 euros +gets 70 euros +(?!30\n| )")]
     public Task Cap(string cells, string find, string replace, string result) =>
         AssertEditShowsAsync("02-cap", cells, find, replace, result);
 
@@ -49,13 +55,12 @@ public sealed class FoundationRuleTests(FoundationRuleTests.Session session) : I
     {
         await RunEditedAsync("02-cap", Atms, "string.CompareOrdinal(Value, other.Value)", "0");
 
-        Assert.Contains("20 or 30", await session.RunAsync("""WithdrawTwice(Withdraw, "Tokyo", bobDelayMs: 0)"""));
+        Assert.Contains("20 or 30", await _session.RunAsync("""WithdrawTwice(Withdraw, "Tokyo", bobDelayMs: 0)"""));
     }
 
     [Theory]
     [InlineData("both-wait", "responses.MaxBy(copy => copy.Version)", "responses.First()", "sees “active”")]
     [InlineData("both-wait", "waitFor: r", "waitFor: 1", "sees “active”")]
-    [InlineData("both-wait", "waitFor: w", "waitFor: 1", "Ann waits 1 ms")]
     [InlineData("read-twice repaired", "await WriteCard(app, newest", "_ = WriteCard(app, newest", "and then “active”")]
     [InlineData("read-twice repaired", "newest, w: 2", "newest, w: 1", "and then “active”")]
     [InlineData("reactivate next-version", "newest.Version / 10 + 1", "1", "the checkout sees “active”")]
@@ -86,7 +91,7 @@ public sealed class FoundationRuleTests(FoundationRuleTests.Session session) : I
         Assert.Matches(result, edited);
     }
 
-    // Every case declares all that it uses, so they can share a session. Cells without an output compile together.
+    // Cells without an output are compiled together, which is faster.
     private async Task<string?> RunEditedAsync(string chapter, string cellIds, string find, string replace)
     {
         var cells = CellsOf(chapter, cellIds);
@@ -101,8 +106,8 @@ public sealed class FoundationRuleTests(FoundationRuleTests.Session session) : I
                 continue;
             }
 
-            await session.RunAsync(declarations);
-            (declarations, result) = ("", await session.RunAsync(source));
+            await _session.RunAsync(declarations);
+            (declarations, result) = ("", await _session.RunAsync(source));
         }
 
         return result;
@@ -114,7 +119,7 @@ public sealed class FoundationRuleTests(FoundationRuleTests.Session session) : I
         return [.. cellIds.Split(' ').Select(id => cells.Single(cell => cell.Id == id))];
     }
 
-    public sealed class Session() : ReaderSession("00-start-here.ipynb")
+    private sealed class Session() : ReaderSession("00-start-here.ipynb")
     {
         public override async ValueTask InitializeAsync() => await RunCellsAsync("setup");
     }

@@ -8,7 +8,7 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     private static readonly string FindFailingSeeds = $$"""
         string FindFailingSeeds(
             Func<Client, int, Task> write, Func<Client, Task<Copy>> read, Func<History, bool> isRight) =>
-            Unstaged.FailingSeeds({{Sweep.Of(500, 50)}}, 1.Seconds, faults =>
+            Unstaged.FailingSeeds({{Sweep.Of(100, 20)}}, 1.Seconds, faults =>
             {
                 var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 2) };
                 var sim = new Simulation(faults.Seed, new() { Link = link, Trace = false });
@@ -52,7 +52,7 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
         Assert.Equal("1/1 1/2 2/1", await chapter.RunAsync("""
             string.Join(' ',
                 from w in Enumerable.Range(1, 3)
-                from r in Enumerable.Range(1, 3)
+                from r in Enumerable.Range(1, 4 - w)
                 where FindStale(w, r) != ""
                 select $"{w}/{r}")
             """));

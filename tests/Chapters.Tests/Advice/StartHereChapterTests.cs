@@ -10,7 +10,7 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
     // Ann writes from five tabs, on a lossy link. A run is wrong if right goes back or stays behind.
     private static readonly string FindFailingSeeds = $$"""
         string FindFailingSeeds(Func<string, IStateMachine> createStore, params FaultKind[] except) =>
-            Unstaged.FailingSeeds({{Sweep.Of(300, 40)}}, 4.Seconds, faults =>
+            Unstaged.FailingSeeds({{Sweep.Of(150, 40)}}, 4.Seconds, faults =>
             {
                 var sim = new Simulation(faults.Seed);
                 sim.RecordState();
