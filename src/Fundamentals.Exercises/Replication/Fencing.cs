@@ -47,6 +47,13 @@ internal static class Fencing
             new("Your function compares with the previous write, even if that was rejected, so a stale token gets "
                 + "through on its second attempt. Compare with the highest token so far.",
                 writes => Accept(writes, (token, _, last) => token >= last)),
+            new("Your function accepts a token because it has accepted it before. A holder can lose the lock between "
+                + "two writes, so compare every write with the highest token so far.",
+                AcceptKnownHolders),
+            new("Your function looks at writes that haven't arrived yet. The storage service decides as each write "
+                + "arrives, so compare only with the earlier ones.",
+                writes => [.. writes.Select(write =>
+                    writes.All(other => other.File != write.File || other.Token <= write.Token))]),
             new("Your function requires consecutive tokens. A client can hold the lock without writing, so there "
                 + "may be gaps.",
                 writes => Accept(writes, (token, largest, _) => largest == 0 || token == largest || token == largest + 1)),
@@ -83,6 +90,13 @@ internal static class Fencing
         }
 
         return writes;
+    }
+
+    /// <summary>Repeats the decision that a write with the same file and token got the first time.</summary>
+    private static List<bool> AcceptKnownHolders(IReadOnlyList<FileWrite> writes)
+    {
+        var (arrivals, accepted) = (writes.ToList(), Accept(writes, (token, largest, _) => token >= largest));
+        return arrivals.ConvertAll(write => accepted[arrivals.IndexOf(write)]);
     }
 
     /// <summary>Goes by a rule for a token, the largest of its file so far, and the last one of its file.</summary>

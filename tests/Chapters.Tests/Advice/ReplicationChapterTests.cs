@@ -28,6 +28,145 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
             run.Confirmed.SkipWhile(order => order.Replica == "East 1").Any(order => order.Replica == "East 1");
         """;
 
+    private const string UnstagedRuns = """
+        // Customers order from any replica. A late duplicate of the log would break the text's assumption that it
+        // arrives in order, so only the monitor's messages are duplicated.
+        Shop StartUnstaged<TReplica>(Unstaged faults, int syncFollowers, ShopMonitor monitor, params FaultKind[] except)
+            where TReplica : ReplicaBase, new()
+        {
+            var run = BuildShop<TReplica>(syncFollowers, monitor, isTraced: false);
+            faults.Inject(run.Sim, [.. replicas, "Monitor"], [FaultKind.Duplicate, .. except]);
+            run.Sim.Faults.Duplicate("Monitor", faults.Random.Pick([1, 20, 150, 1500]).Milliseconds);
+            foreach (var (i, at) in faults.CallTimes(60).Index())
+                PlaceOrder(run, $"{i}", at.TotalMilliseconds, () => faults.Random.Pick(["East 1", .. replicas]));
+            return run;
+        }
+
+        // The text promises nothing after a second failover, so the run ends there.
+        bool FirstFailoverLosesAnOrder(Unstaged faults, ShopMonitor monitor)
+        {
+            var run = StartUnstaged<Replica>(faults, syncFollowers: 1, monitor);
+            List<string> primaries = ["East 1"];
+            run.Sim.Network.Install(message =>
+            {
+                if (message.Body is Promote)
+                    primaries.Add(message.To);
+                return null;
+            });
+            run.Sim.RunWhile(() => primaries.Count < 3 && run.Sim.Now < 13.Seconds);
+            var survivor = run.Replicas[replicas.IndexOf(primaries.Take(2).Last())];
+            return run.Confirmed.Exists(order => !survivor.Log.Contains(order.Item));
+        }
+
+        bool StaysDown(Unstaged faults, ShopMonitor monitor)
+        {
+            var run = StartUnstaged<LeasedReplica>(faults, syncFollowers: 1, monitor);
+            PlaceOrder(run, "afterward", atMs: 14_000, () => monitor.Primary);
+            run.Sim.RunUntil(15.Seconds);
+            return !run.Confirmed.Exists(order => order.Item == "afterward");
+        }
+
+        // The text asks for a monotonic clock, so the clocks drift but don't step.
+        bool ReplacedPrimaryConfirms<TReplica>(Unstaged faults) where TReplica : ReplicaBase, new()
+        {
+            var run = StartUnstaged<TReplica>(faults, syncFollowers: 0, new ShopMonitor(), FaultKind.Skew);
+            var (newestEpoch, hasConfirmed) = (1, false);
+            run.Sim.Network.Install(message =>
+            {
+                if (message.Body is Promote promote)
+                    newestEpoch = promote.Epoch;
+                if (message.Body is "Confirmed")
+                    hasConfirmed |= run.Replicas[replicas.IndexOf(message.From)].Epoch < newestEpoch;
+                return null;
+            });
+            run.Sim.RunUntil(13.Seconds);
+            return hasConfirmed;
+        }
+
+        // Workers compete for the lock, and each status that they save is unique.
+        bool EarlierHolderOverwrites(Unstaged faults, OrderTable table)
+        {
+            var sim = new Simulation(faults.Seed, new() { Trace = false });
+            sim.AddNode("Lock", new LockService());
+            sim.AddNode("Database", table);
+            faults.Inject(sim, ["Lock", "Database"]);
+            foreach (var (i, at) in faults.CallTimes(30).Index())
+            {
+                var pause = faults.Random.Next(3000).Milliseconds;
+                sim.At(at, () => sim.AddClient($"{i}", async worker =>
+                {
+                    try { await SetOrderStatus(worker, $"{i}", pause); }
+                    catch (TimeoutException) { } // The lock was taken.
+                }));
+            }
+            var tokens = new Dictionary<string, int> { [table.Status] = 0 };
+            sim.Network.Install(message =>
+            {
+                if (message.Body is Save save)
+                    tokens[save.Status] = save.Token;
+                return null;
+            });
+            for (var held = 0; sim.Step(); held = tokens[table.Status])
+            {
+                if (tokens[table.Status] < held)
+                    return true;
+            }
+            return false;
+        }
+
+        bool HandoffFails(Unstaged faults)
+        {
+            var sim = new Simulation(faults.Seed, new() { Trace = false });
+            var (owner, standIn) = (new CartNode(), new CartNode());
+            sim.AddNode("B", owner);
+            sim.AddNode("D", standIn);
+            sim.AddClient("Ann", ann => ann.Call("D", new Put("lamp", "B")));
+            sim.RunFor(10.Milliseconds);
+            faults.Inject(sim, ["B", "D"]);
+            sim.RunFor(15.Seconds);
+            return owner.DescribeState().Value is not "lamp" || standIn.DescribeState().Value is not null;
+        }
+
+        bool RootsMisjudge(Unstaged faults)
+        {
+            string[] Draw() => [.. Enumerable.Range(0, faults.Random.Next(4)).Select(_ => faults.Random.Pick(["a", "b"]))];
+            var (one, other) = (Draw(), Draw());
+            return HashOf(one) == HashOf(other) != one.SequenceEqual(other);
+        }
+        """;
+
+    [Theory]
+    [InlineData("faults => FirstFailoverLosesAnOrder(faults, new CarefulMonitor())")]
+    [InlineData("faults => StaysDown(faults, new CarefulMonitor())")]
+    [InlineData("faults => StaysDown(faults, new ShopMonitor())")]
+    [InlineData("ReplacedPrimaryConfirms<LeasedReplica>")]
+    [InlineData("faults => EarlierHolderOverwrites(faults, new FencedOrderTable())")]
+    [InlineData("HandoffFails")]
+    [InlineData("RootsMisjudge")]
+    public async Task UnstagedFaults_BreakNoGuarantee(string breaksGuarantee) =>
+        Assert.Equal("", await FailingSeedsAsync(Sweep.Of(200, 20), breaksGuarantee));
+
+    [Theory]
+    [InlineData("faults => FirstFailoverLosesAnOrder(faults, new ShopMonitor())")]
+    [InlineData("ReplacedPrimaryConfirms<Replica>")]
+    [InlineData("faults => EarlierHolderOverwrites(faults, new OrderTable())")]
+    [Trait("Runs", "InFull")]
+    public async Task UnstagedFaults_WithoutTheChaptersRemedy_BreakTheGuarantee(string breaksGuarantee) =>
+        Assert.NotEqual("", await FailingSeedsAsync(500, breaksGuarantee));
+
+    // West then responds to two polls at once.
+    [Fact]
+    public async Task CarefulMonitor_WestPausesDuringThePartition_LosesNothing() =>
+        Assert.Equal("100 False", await chapter.RunAsync("""
+            var paused = BuildShop<Replica>(syncFollowers: 1, new CarefulMonitor(), isTraced: false);
+            CutOff(paused, eastCoast, seconds: 10);
+            new FaultSchedule(new ScheduledFault(Fault.Pause("West"), 5.Seconds, 150.Milliseconds)).Install(paused.Sim);
+            for (var i = 0; i < 100; i++)
+                PlaceOrder(paused, $"order {i}", 1150 + 100 * i, () => "East 1");
+            paused.Sim.RunUntil(13.Seconds);
+            $"{paused.Confirmed.Count} {LosesAnOrder(paused)}"
+            """));
+
     [Theory]
     [InlineData("""CountBadRuns<Replica>(0, ["East 1"], LosesAnOrder)""", true)]
     [InlineData("""CountBadRuns<Replica>(1, ["East 1"], LosesAnOrder)""", false)]
@@ -70,15 +209,19 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
             """));
     }
 
+    private Task<string?> FailingSeedsAsync(int seeds, string breaksGuarantee) =>
+        chapter.RunAsync($"Unstaged.FailingSeeds({seeds}, 10.Seconds, {breaksGuarantee})");
+
     public sealed class Chapter() : ReaderSession("06-replication.ipynb")
     {
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
                 "setup", "system", "messages", "replica-state", "replica-timer", "replica-base", "replica",
-                "build-shop", "monitor-base", "monitor", "place-order", "count-losses", "careful-monitor",
-                "leased-replica");
-            await RunAsync(RandomPartitions);
+                "build-shop", "monitor-events", "monitor-base", "monitor", "place-order", "count-losses",
+                "careful-monitor", "leased-replica", "lock-service", "set-status", "run-workers", "draw-workers",
+                "fenced", "cart-messages", "cart-node", "merkle-hash");
+            await RunAsync(string.Join('\n', UnstagedFaults.Cell, RandomPartitions, UnstagedRuns));
         }
     }
 }

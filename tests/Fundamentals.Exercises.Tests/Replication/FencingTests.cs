@@ -14,6 +14,15 @@ public sealed class FencingTests() : AnswerTests<Func<IReadOnlyList<FileWrite>, 
         ("tokens of different files", writes => writes.Select((write, i) => write.Token >= writes.Take(i + 1).Max(other => other.Token))),
         ("may write more than once", writes => writes.Select((write, i) => write.Token > Before(writes, i).Append(0).Max())),
         ("the previous write", writes => writes.Select((write, i) => write.Token >= Before(writes, i).LastOrDefault())),
+        ("can lose the lock between two writes", writes =>
+        {
+            var holders = new HashSet<FileWrite>();
+            return writes.Select((write, i) =>
+                holders.Contains(write) || (write.Token > Before(writes, i).Append(0).Max() && holders.Add(write)));
+        }),
+        ("haven't arrived yet", writes =>
+            writes.Select(write => write.Token == writes.Where(other => other.File == write.File).Max(other => other.Token))),
+        ("for the same file", writes => writes.GroupBy(write => write.File).SelectMany(file => Accept([.. file]))),
         ("there may be gaps", writes => writes.Select((write, i) => !Before(writes, i).Any() || write.Token - Before(writes, i).Max() is 0 or 1)),
         ("results are inverted", writes => Accept(writes).Select(accepted => !accepted)),
         ("a higher token has already been seen … writes = [menu 34, menu 33] … expected: [True, False]", writes => writes.Select((_, i) => i > 0)),
