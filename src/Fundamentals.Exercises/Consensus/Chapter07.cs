@@ -6,8 +6,8 @@ namespace Fundamentals.Exercises;
 public static partial class Chapter07
 {
     /// <summary>
-    /// Gets exercise 7.1. <c>MayVote(votedFor, candidate, candidateLog, log)</c> decides whether a node grants its
-    /// vote, given its vote in this term (null if none) and the last positions of the candidate's log and its own.
+    /// Gets exercise 7.1. <c>MayVote(votedFor, candidate, candidateLog, voterLog)</c> decides whether a node grants
+    /// its vote, given its vote in this term (null if none) and the last positions of the candidate's log and its own.
     /// </summary>
     public static Exercise<Func<string?, string, LogPosition, LogPosition, bool>> VotingRule { get; } = Exercises.VotingRule.Make();
 

@@ -18,27 +18,33 @@ internal static class VoteRequests
     private static readonly LogPosition[] Logs =
     [
         .. from term in new[] { 1, 2, 9 } from index in new[] { 3, 4, 5_000 } select new LogPosition(index, term),
+        new(Index: 5_000_000_000, Term: 1), // Outweighs a later term if a rule packs both into one number.
         new(Index: 0, Term: 0),
     ];
 
-    // A repeated request from the node's chosen candidate isn't checked: granting and denying it are both safe.
     public static Finding Check(RaftRules rules)
     {
         var mistakes =
-            from votedFor in new[] { null, "oslo" }
+            from votedFor in new[] { null, "oslo", Candidate }
             from candidateLog in Logs
             from log in Logs
+            // A voter's log overtakes its candidate's only if another node has won the term, so either answer is safe.
+            where votedFor != Candidate || candidateLog >= log
             let granted = rules.MayVote(votedFor, Candidate, candidateLog, log)
             where granted != Raft.MayVote(votedFor, Candidate, candidateLog, log)
             select new Finding(
                 $"vote {(granted ? "granted" : "denied")} for votedFor = {votedFor ?? "null"}, "
-                    + $"candidate = {Candidate}, candidateLog = {Format(candidateLog)}, log = {Format(log)}",
+                    + $"candidate = {Candidate}, candidateLog = {Format(candidateLog)}, voterLog = {Format(log)}",
                 Explain(votedFor, candidateLog, log));
         return mistakes.FirstOrDefault() ?? new Finding(Expected);
     }
 
     private static string Explain(string? votedFor, LogPosition candidateLog, LogPosition log)
     {
+        if (votedFor == Candidate)
+            return "Your rule denies a repeated request from the candidate that this node has already voted for. "
+                + "That's safe, but if the first response was lost, the candidate can't get the vote in this term. "
+                + "Treat votedFor == candidate like a vote that is still available.";
         if (votedFor is not null)
             return "Your rule lets a node vote for two candidates in one term. The votedFor condition must apply "
                 + "however the logs compare, so check your parentheses.";

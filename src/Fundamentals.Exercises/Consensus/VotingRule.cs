@@ -18,10 +18,11 @@ internal static class VotingRule
         "The voting rule",
         nudge: "The rule has to prevent two leaders in one term, and a leader that is missing committed entries. "
             + "What must a voter remember to prevent the first, and what must it compare to prevent the second?",
-        idea: "Deny the vote if the node has voted for a different candidate in this term. Then compare the last "
-            + "entries: the higher term wins, and the index only breaks ties. A log equal to the voter's is good "
-            + "enough.",
-        nearly: "(votedFor is null || votedFor == candidate) && (candidateLog.Term > log.Term || (candidateLog.Term == log.Term && …))")
+        idea: "Deny the vote if the node has voted for a different candidate in this term. The same candidate may "
+            + "ask again. Then compare the last entries: the higher term wins, and the index only breaks ties. A log "
+            + "equal to the voter's is good enough.",
+        nearly: "(votedFor is null || votedFor == candidate) && (candidateLog.Term > voterLog.Term "
+            + "|| (candidateLog.Term == voterLog.Term && …))")
     {
         // The simulations come first because they show what a mistake leads to. The last case has no seed.
         Cases = [.. Enumerable.Range(100, 100).Select(seed => (ulong?)seed), null],

@@ -5,30 +5,76 @@ namespace Chapters.Tests.Advice;
 public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
     : IClassFixture<ConsensusChapterTests.Chapter>
 {
-    // A job sends commands all night under random faults. After every event, no term may have had two leaders, and no
-    // two servers may have committed different entries at one index.
-    private const string RandomNights = """
-        int CountUnsafeNights<TServer>() where TServer : ServerBase, new() => Enumerable.Range(1, 50).Count(seed =>
+    private const string UnstagedNights = """
+        // Jobs send commands to any server, some of them at the same instant.
+        Night StartUnstaged<TServer>(Unstaged faults) where TServer : ServerBase, new()
         {
-            var (sim, servers) = StartNight<TServer>(timeoutsMs: null, (ulong)seed);
-            sim.AddClient("Job A", async job =>
+            var night = StartNight<TServer>(timeoutsMs: null, faults.Seed);
+            faults.Inject(night.Sim, cities);
+            night.Sim.AddClient("Job A", async job =>
             {
-                while (true)
+                foreach (var at in faults.CallTimes(100))
                 {
-                    await job.Delay(40.Milliseconds);
+                    await job.Delay(at - job.Now);
                     job.Send(job.Random.Pick(cities), new Acquire(job.Name));
                 }
             });
-            Nemesis.Generate((ulong)seed, cities, new RaftTrial().Faults).Install(sim);
+            return night;
+        }
+
+        // After every event, no term may have had two leaders, and no two servers may have committed different
+        // entries at one index.
+        bool IsUnsafe<TServer>(Unstaged faults) where TServer : ServerBase, new()
+        {
+            var (sim, servers) = StartUnstaged<TServer>(faults);
             var (leaders, committed) = (new Dictionary<long, string>(), new Dictionary<int, Entry>());
             bool IsSafe(ServerBase server) =>
                 (server.Role != "leader" || leaders.TryAdd(server.Term, server.Name) || leaders[server.Term] == server.Name)
                 && server.CommitIndex <= server.Log.Length
                 && server.Log.Take(server.CommitIndex).Index()
                     .All(slot => committed.TryAdd(slot.Index, slot.Item) || (object)committed[slot.Index] == slot.Item);
-            sim.RunWhile(() => servers.All(IsSafe) && sim.Now < 5.Seconds);
+            sim.RunWhile(() => servers.All(IsSafe) && sim.Now < 4.Seconds);
             return !servers.All(IsSafe);
-        });
+        }
+
+        bool StaysDown(Unstaged faults)
+        {
+            var night = StartUnstaged<RaftServer>(faults);
+            AskForLock(night, "Job Z", atMs: 6000);
+            night.Sim.RunFor(500.Milliseconds);
+            return !night.Servers.All(server => server.Log.Take(server.CommitIndex)
+                .Any(entry => entry.Command is Acquire { Job: "Job Z" }));
+        }
+
+        // The jobs call Tokyo, so it gets the shortest election timeout.
+        bool JobsOverlap(Unstaged faults, LockLogic logic, params string[] names)
+        {
+            var (sim, servers) = StartNight<RaftServer>(timeoutsMs: null, faults.Seed);
+            servers[0].FixedTimeoutMs = 120;
+            Array.ForEach(servers, server => server.Apply = logic);
+            faults.Inject(sim, cities);
+            var (sending, hasOverlap) = (0, false);
+            foreach (var name in names)
+            {
+                sim.AddClient(name, async job =>
+                {
+                    while (true)
+                    {
+                        try { await SendBatch(job, () => SendInvoices(job)); }
+                        catch (TimeoutException) { }
+                    }
+                });
+            }
+            sim.RunUntil(4.Seconds);
+            return hasOverlap;
+
+            async Task SendInvoices(Client job)
+            {
+                hasOverlap |= ++sending > 1;
+                await job.Delay(job.Random.Next(300).Milliseconds);
+                sending--;
+            }
+        }
 
         class VotesRepeatedly : LogServer
         {
@@ -37,13 +83,45 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
         """;
 
     [Theory]
-    [InlineData("CountUnsafeNights<RaftServer>()", false)]
-    [InlineData("CountUnsafeNights<LogServer>()", true)]
-    [InlineData("CountUnsafeNights<VotesRepeatedly>()", true)]
-    [InlineData("CountDoubleGrants<RaftServer>(nights: 300)", false)]
-    [InlineData("CountDoubleGrants<LogServer>(nights: 100)", true)]
-    public async Task RandomNights_GoWrong_OnlyWithoutAVotingRule(string countBadNights, bool goesWrong) =>
-        Assert.Equal(goesWrong, await chapter.RunAsync(countBadNights) != "0");
+    [InlineData("IsUnsafe<RaftServer>")]
+    [InlineData("StaysDown")]
+    [InlineData("""faults => JobsOverlap(faults, ApplyWithTokenCheck, "Job A", "Job B")""")]
+    public async Task UnstagedFaults_BreakNoGuarantee(string breaksGuarantee) =>
+        Assert.Equal("", await FailingSeedsAsync(Sweep.Of(150, 20), breaksGuarantee));
+
+    [Theory]
+    [InlineData("IsUnsafe<LogServer>")]
+    [InlineData("IsUnsafe<VotesRepeatedly>")]
+    [InlineData("""faults => JobsOverlap(faults, Apply, "Job A", "Job B")""")]
+    [Trait("Runs", "InFull")]
+    public async Task UnstagedFaults_WithoutARule_BreakTheGuarantee(string breaksGuarantee) =>
+        Assert.NotEqual("", await FailingSeedsAsync(500, breaksGuarantee));
+
+    // Paris overwrites the entries of the three waiting jobs, and Tokyo is then elected again.
+    [Fact]
+    public async Task RaftServer_ElectedAgainWithJobsStillWaiting_GrantsTheLock() =>
+        Assert.Equal("Tokyo: Job Z gets the lock", await chapter.RunAsync("""
+            var reelection = StartNight<RaftServer>([150, 250, 200]);
+            reelection.Sim.At(290.Milliseconds, () => reelection.Sim.Faults.Isolate("Tokyo"));
+            reelection.Sim.At(700.Milliseconds, reelection.Sim.Faults.Heal);
+            reelection.Sim.At(1.Seconds, () => reelection.Sim.Faults.Crash("Paris"));
+            foreach (var letter in "ABC")
+                AskForLock(reelection, $"Job {letter}", atMs: 300, server: "Tokyo");
+            AskForLock(reelection, "Job Z", atMs: 2000);
+            reelection.Sim.RunFor(1.Seconds);
+            $"{reelection.Leader}: {reelection.Outcomes["Job Z"]}"
+            """));
+
+    [Fact]
+    public async Task LogServer_CommitsWithOneCopy_GivesBothJobsTheLock()
+    {
+        await chapter.RunAsync(chapter.Source("log-server")
+            .Replace("class LogServer", "class HastyServer", StringComparison.Ordinal)
+            .Replace("copies >= 2", "copies >= 1", StringComparison.Ordinal));
+
+        Assert.StartsWith(
+            "Job A gets the lock, and Job B gets the lock", await chapter.RunAsync("AskBothLeaders<HastyServer>()"));
+    }
 
     [Fact]
     public async Task LateRelease_ChangedAsThePromptSays_DeniesJobBButFreesTheLock()
@@ -63,6 +141,9 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
         Assert.Contains("Paris: leader, term 4", diagram);
     }
 
+    private Task<string?> FailingSeedsAsync(int seeds, string breaksGuarantee) =>
+        chapter.RunAsync($"Unstaged.FailingSeeds({seeds}, 3.Seconds, {breaksGuarantee})");
+
     public sealed class Chapter() : ReaderSession("07-consensus.ipynb")
     {
         public override async ValueTask InitializeAsync()
@@ -70,9 +151,10 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
             await RunCellsAsync(
                 "setup", "system", "lock-messages", "simple-lock", "raft-messages", "server-state", "server-network",
                 "server-timers", "server-base", "server-events", "electing-server", "start-night", "log-server",
-                "ask-for-lock", "crash-after-grant", "raft-server", "count-double-grants", "send-batch",
-                "run-late-release", "delay-one-release", "staged-cluster", "rival-entries", "stage-figure-8");
-            await RunAsync(RandomNights);
+                "ask-for-lock", "ask-both-leaders", "crash-after-grant", "raft-server", "send-batch",
+                "run-late-release", "delay-one-release", "token-check", "staged-cluster", "rival-entries",
+                "stage-figure-8");
+            await RunAsync(string.Join('\n', UnstagedFaults.Cell, UnstagedNights));
         }
     }
 }

@@ -9,7 +9,7 @@ public sealed class VotingRuleTests() : AnswerTests<Func<string?, string, LogPos
         (votedFor, candidate, candidateLog, log) => (votedFor is null || votedFor == candidate) && candidateLog >= log,
         (votedFor, candidate, candidateLog, log) =>
             (votedFor ?? candidate) == candidate && (candidateLog.Term > log.Term || (candidateLog.Term == log.Term && candidateLog.Index >= log.Index)),
-        (votedFor, _, candidateLog, log) => votedFor is null && candidateLog >= log,
+        (votedFor, candidate, candidateLog, log) => votedFor is null ? candidateLog >= log : votedFor == candidate,
     ];
 
     protected override Replies WrongAnswers =>
@@ -23,7 +23,16 @@ public sealed class VotingRuleTests() : AnswerTests<Func<string?, string, LogPos
             (votedFor ?? candidate) == candidate && candidateLog.Term >= log.Term && candidateLog.Index >= log.Index),
         ("vote for two candidates in one term", (votedFor, candidate, candidateLog, log) =>
             candidateLog.Term > log.Term || (candidateLog >= log && (votedFor ?? candidate) == candidate)),
+        ("denies a repeated request … votedFor = paris, candidate = paris … voterLog = ", (votedFor, _, candidateLog, log) =>
+            votedFor is null && candidateLog >= log),
+        ("The higher term wins even if that log is shorter … index 5000000000", (votedFor, candidate, candidateLog, log) =>
+            (votedFor ?? candidate) == candidate
+            && (candidateLog.Term * 1_000_000) + candidateLog.Index >= (log.Term * 1_000_000) + log.Index),
         ("an equal log is enough … no request succeeded", (votedFor, candidate, candidateLog, log) => (votedFor is null || votedFor == candidate) && candidateLog > log),
         ("has to vote for a candidate", (votedFor, candidate, candidateLog, log) => votedFor == candidate || (log.Index > 0 && candidateLog >= log)),
     ];
+
+    [Fact]
+    public void LastHint_UsesTheStubsParameterNames() =>
+        Assert.Contains("candidateLog.Term > voterLog.Term", $"{Chapter07.VotingRule.Hint(3)}");
 }
