@@ -11,6 +11,8 @@ internal static class CompareVectors
 {
     private static readonly string[] Nodes = ["paris", "oslo", "tokyo"];
 
+    private static readonly Known Reversed = Of(1, 2, 3).Reverse().ToDictionary();
+
     public static Exercise<Func<Known, Known, CausalRelation>, (Known One, Known Other), CausalRelation?> Make() => new(
         "5.2",
         "Comparing vector clocks",
@@ -47,6 +49,10 @@ internal static class CompareVectors
             new("Your function treats a counter of 0 as later than a missing entry. Both mean that the clock has seen "
                 + "no events from that node.",
                 one => Of(HasExtraOrLargerEntry(one.Other, one.One), HasExtraOrLargerEntry(one.One, one.Other))),
+            new("Your function pairs the counters by position, as the chapter's arrays do. Two dictionaries can list "
+                + "different nodes, or the same nodes in another order, so look each counter up by its node.",
+                one => Of(ByPosition(one).Contains(-1), ByPosition(one).Contains(1)))
+                { OnlyWhere = attempt => attempt.Case.Other == Reversed || attempt.Case.One == Reversed },
             new("Your function swaps Before and After. The clock with the smaller counters is the earlier one.",
                 one => Compare((one.Other, one.One), Nodes)),
             new("Your function requires every counter to be smaller. For Before, it's enough that at least one is "
@@ -83,6 +89,10 @@ internal static class CompareVectors
         for (var i = 0; i < 60; i++)
             yield return (Of(random.Next(4), random.Next(4), random.Next(4)), Of(random.Next(4), random.Next(4), random.Next(4)));
 
+        // The order of a dictionary's entries means nothing.
+        yield return (Of(1, 2, 3), Reversed);
+        yield return (Reversed, Of(1, 2, 4));
+
         // An explicit 0 and a missing entry mean the same, on either side and for every relation.
         foreach (var other in new[] { Of(0, 0, 0), Of(0, 1, 0), Of(0, 2, 0), Of(0, 0, 1) })
         {
@@ -94,6 +104,9 @@ internal static class CompareVectors
         yield return (new Dictionary<string, int> { ["paris"] = 0 }, Of(0, 0, 0));
         yield return (Of(0, 0, 0), new Dictionary<string, int> { ["paris"] = 0 });
     }
+
+    private static IEnumerable<int> ByPosition((Known One, Known Other) both) =>
+        both.One.Values.Zip(both.Other.Values, (first, second) => Math.Sign(first - second));
 
     private static bool HasExtraOrLargerEntry(Known clock, Known other) =>
         clock.Any(entry => entry.Value > other.GetValueOrDefault(entry.Key, -1));

@@ -17,6 +17,13 @@ internal static class LamportStamps
 {
     private static readonly string[] Nodes = ["paris", "oslo", "tokyo", "lima"];
 
+    // The chapter's typo, fix and sale. It is the only case in which a message has several receivers.
+    private static readonly IReadOnlyList<NodeEvent> Story =
+    [
+        new("frankfurt"), new("washington", 0), new("washington"), new("tokyo"), new("frankfurt", 2),
+        new("tokyo", 0), new("tokyo", 2), new("washington", 3), new("frankfurt", 3),
+    ];
+
     public static Exercise<Func<IReadOnlyList<NodeEvent>, IEnumerable<long>>, IReadOnlyList<NodeEvent>, IReadOnlyList<long>> Make() => new(
         "5.1",
         "Lamport timestamps",
@@ -56,17 +63,24 @@ internal static class LamportStamps
                 + "node needs its own.",
                 events => [.. events.Select((_, i) => i + 1L)],
                 events => [.. events.Select((_, i) => (long)i)]),
+            new("Your function reads the sender's counter when the message arrives, but the sender may have moved on "
+                + "since. A message carries the timestamp of the event that sent it, the one at index SentAt.",
+                StampBySendersCounter),
+            new("Your function forgets a message once one node has received it. One event can send to several nodes, "
+                + "as each write in the chapter does, so keep every event's timestamp.")
+                { OnlyWhere = attempt => attempt.Case == Story },
             new("Your timestamps are 1 too low everywhere. Increment the counter before you use it, so that the first "
                 + "timestamp is 1.",
                 events => [.. Stamp(events, (mine, sent) => Math.Max(mine, sent) + 1).Select(time => time - 1)]),
         ],
     };
 
-    /// <summary>Two to think about, then many drawn.</summary>
+    /// <summary>A few to think about, then many drawn.</summary>
     private static IEnumerable<IReadOnlyList<NodeEvent>> Cases()
     {
         yield return [new("paris"), new("oslo", 0), new("oslo")];
         yield return [new("paris"), new("oslo"), new("oslo"), new("oslo", 0), new("paris", 2)];
+        yield return Story;
         yield return [];
         var random = new RandomStream(501, "events");
         for (var i = 0; i < 40; i++)
@@ -84,6 +98,19 @@ internal static class LamportStamps
         }
 
         return events;
+    }
+
+    private static List<long> StampBySendersCounter(IReadOnlyList<NodeEvent> events)
+    {
+        var counters = new Dictionary<string, long>(StringComparer.Ordinal);
+        var times = new List<long>();
+        foreach (var (node, sentAt) in events)
+        {
+            var senders = sentAt is { } index ? counters[events[index].Node] : 0;
+            times.Add(counters[node] = Math.Max(counters.GetValueOrDefault(node), senders) + 1);
+        }
+
+        return times;
     }
 
     /// <summary>Stamps each event, with a rule for arrivals: the node's last time and the message's make the new one.</summary>

@@ -4,48 +4,123 @@ namespace Chapters.Tests.Advice;
 [Trait("Runs", "InCi")]
 public sealed class ClockChapterTests(ClockChapterTests.Chapter chapter) : IClassFixture<ClockChapterTests.Chapter>
 {
-    // Makes random edits, and compares the surviving prices with the writes that no other write had seen.
-    private const string CountFailures = """
-        int CountFailures<T>(Func<string, Func<long>, IPriceReplica<T>> create, bool mustKeepAll) =>
-            Enumerable.Range(1, 200).Count(seed =>
+    private const string UnstagedRuns = """
+        // Resends every write, and keeps its state across a restart, as the text assumes.
+        class ResendingHost<T>(IPriceReplica<T> replica, string[] others, Dictionary<int, int[]> pasts) : IStateMachine
+        {
+            readonly HashSet<int> seen = [];
+            readonly List<(int Euros, T Price)> sent = [];
+
+            public void Start(INode node) => TimerFired(node, "resend");
+
+            public void TimerFired(INode node, object timer)
             {
-                var dice = new RandomStream((ulong)seed, "edits");
-                Edit[] edits = [.. Enumerable.Range(1, 5).Select(i => new Edit($"{i} €", dice.Pick(cities), 1 + dice.Next(400), i))];
-                var outcome = Replay(edits, create, skewMs: dice.Next(500));
-                var seen = cities.ToDictionary(city => city, _ => new HashSet<string>());
-                var pasts = new Dictionary<string, string[]>();
-                foreach (var e in outcome.Events)
+                sent.ForEach(write => Array.ForEach(others, other => node.Send(other, write)));
+                node.SetTimer(400.Milliseconds, timer);
+            }
+
+            public void Receive(INode node, Message message)
+            {
+                if (message.Body is int euros && pasts.TryAdd(euros, [.. seen]))
                 {
-                    var write = outcome.Events.ElementAtOrDefault(e.SentAt ?? -1)?.Name ?? e.Name;
-                    pasts.TryAdd(write, [.. seen[e.Node]]);
-                    seen[e.Node].UnionWith(pasts[write].Append(write));
+                    seen.Add(euros);
+                    sent.Add((euros, replica.Write(euros)));
+                    Array.ForEach(others, other => node.Send(other, sent[^1]));
                 }
-                var latest = pasts.Keys.Except(pasts.Values.SelectMany(past => past)).Order().ToList();
-                return mustKeepAll
-                    ? outcome.Price != string.Join(" and ", latest)
-                    : outcome.Price.Contains(", or ") || !latest.Exists(name => outcome.Price.StartsWith(name));
-            });
+                if (message.Body is ValueTuple<int, T>(var written, var price))
+                {
+                    seen.UnionWith(pasts[written].Append(written));
+                    replica.Receive(price);
+                }
+            }
+        }
+
+        // Returns the replicas' different prices, and the writes that no other write had seen.
+        (string[] Held, string[] Latest) RunUnstaged<T>(Unstaged faults, Func<string, Func<long>, IPriceReplica<T>> create)
+        {
+            var link = new LinkOptions { Latency = Latency.Uniform(1.Milliseconds, 100.Milliseconds) };
+            var sim = new Simulation(faults.Seed, new() { Link = link, Trace = false });
+            var pasts = new Dictionary<int, int[]>();
+            // Each reading is skewed differently, so the clocks also step backward, and they're coarse enough to tie.
+            long ReadClockMs() => 500 * (1 + (long)sim.Now.TotalMilliseconds / 500 + faults.Random.Next(3));
+            var replicas = cities.Select(city => create(city, ReadClockMs)).ToList();
+            foreach (var (city, replica) in cities.Zip(replicas))
+                sim.AddNode(city, new ResendingHost<T>(replica, [.. cities.Except([city])], pasts));
+            faults.Inject(sim, cities);
+            foreach (var (i, at) in faults.CallTimes(8).Index())
+                sim.At(at, () => sim.AddClient($"{i}", async admin => admin.Send(faults.Random.Pick(cities), i + 1)));
+            sim.RunUntil(4.Seconds);
+            var latest = pasts.Keys.Except(pasts.Values.SelectMany(past => past)).Order().DefaultIfEmpty(600);
+            return ([.. replicas.Select(r => r.Describe().Price).Distinct()], [.. latest.Select(euros => $"{euros} €")]);
+        }
+
+        bool Diverges((string[] Held, string[] Latest) run) => run.Held.Length > 1;
+
+        bool KeepsAReplacedWrite((string[] Held, string[] Latest) run) =>
+            Diverges(run) || !run.Latest.Contains(run.Held[0]);
+
+        bool HasWrongSiblings((string[] Held, string[] Latest) run) =>
+            Diverges(run) || run.Held[0] != string.Join(" and ", run.Latest);
+
+        bool MisjudgesAge(Unstaged faults)
+        {
+            var clock = new ServerClock(1 + faults.Random.Next(10), stepSeconds: faults.Random.Next(100) - 50);
+            var entry = new CachedPrice(clock);
+            clock.Second = 10;
+            return entry.AgeByMonotonicClock != 10.Seconds;
+        }
+
+        // Clients' read-modify-write cycles overlap, and each write is delivered twice.
+        bool LosesAGuest(Unstaged faults)
+        {
+            var (sim, store) = (new Simulation(faults.Seed, new() { Trace = false }), new SiblingStore());
+            IEnumerable<string> GuestsIn(string[] lists) => lists.SelectMany(list => list.Split(' ')).Distinct();
+            foreach (var (guest, at) in faults.CallTimes(10).Index())
+            {
+                sim.AddClient($"{guest}", async client =>
+                {
+                    await client.Delay(at);
+                    var (lists, context) = store.Read();
+                    for (var delivery = 0; delivery < 2; delivery++)
+                    {
+                        await client.Delay(faults.Random.Next(500).Milliseconds);
+                        store.Write(string.Join(' ', GuestsIn(lists).Append(client.Name)), context);
+                    }
+                });
+            }
+            sim.Run();
+            return GuestsIn(store.Read().Values).Count() != 10;
+        }
         """;
 
     [Theory]
-    [InlineData("(city, clock) => new WallClockReplica(city, clock), false", "False")]
-    [InlineData("(city, _) => new LamportReplica(city), false", "True")]
-    [InlineData("(city, clock) => new HybridReplica(city, clock), false", "True")]
-    [InlineData("(city, _) => new VectorReplica(cities.IndexOf(city)), true", "True")]
-    public async Task RandomEdits_AWriteReplacesWhatItHasSeen_OnlyWithLogicalClocks(string arguments, string expected) =>
-        Assert.Equal(expected, await chapter.RunAsync($"(CountFailures({arguments}) == 0).ToString()"));
+    [InlineData("Diverges(RunUnstaged(faults, (city, clock) => new WallClockReplica(city, clock)))")]
+    [InlineData("KeepsAReplacedWrite(RunUnstaged(faults, (city, _) => new LamportReplica(city)))")]
+    [InlineData("KeepsAReplacedWrite(RunUnstaged(faults, (city, clock) => new HybridReplica(city, clock)))")]
+    [InlineData("HasWrongSiblings(RunUnstaged(faults, (city, _) => new VectorReplica(cities.IndexOf(city))))")]
+    [InlineData("MisjudgesAge(faults)")]
+    [InlineData("LosesAGuest(faults)")]
+    public async Task UnstagedFaults_BreakNoGuarantee(string breaksGuarantee) =>
+        Assert.Equal("", await FailingSeedsAsync(Sweep.Of(300, 50), breaksGuarantee));
 
     [Theory]
-    [InlineData("lamport-replica", "counter = Math.Max(counter, price.Stamp) + 1;", "", "new BrokenReplica(city), false")]
-    [InlineData("vector-replica", "clock.Zip(price.Stamp, Math.Max)", "clock", "new BrokenReplica(cities.IndexOf(city)), true")]
-    public async Task RandomEdits_WithoutCatchingUp_BreakTheGuarantee(string cell, string rule, string without, string arguments)
-    {
-        await chapter.RunAsync(chapter.Source(cell)
-            .Replace(rule, without, StringComparison.Ordinal)
-            .Replace("class LamportReplica", "class BrokenReplica", StringComparison.Ordinal)
-            .Replace("class VectorReplica", "class BrokenReplica", StringComparison.Ordinal));
+    [InlineData("KeepsAReplacedWrite(RunUnstaged(faults, (city, clock) => new WallClockReplica(city, clock)))")]
+    [InlineData("HasWrongSiblings(RunUnstaged(faults, (city, _) => new LamportReplica(city)))")]
+    public async Task UnstagedFaults_WithAWeakerClock_BreakTheGuarantee(string breaksGuarantee) =>
+        Assert.NotEqual("", await FailingSeedsAsync(100, breaksGuarantee));
 
-        Assert.NotEqual("0", await chapter.RunAsync($"CountFailures((city, _) => {arguments})"));
+    [Theory]
+    [InlineData("counter = Math.Max(counter, price.Stamp) + 1;", "ends up with 500 €.")]
+    [InlineData("counter++;", "ends up with 5 €")]
+    public async Task LamportReplica_ChangedAsThePromptSays_KeepsTheFixOnlyIfItCatchesUp(string onReceive, string expected)
+    {
+        await chapter.RunAsync(chapter.Source("lamport-replica")
+            .Replace("class LamportReplica", "class BusyReplica", StringComparison.Ordinal)
+            .Replace("long counter;", """long counter = city == "Frankfurt" ? 100 : 0;""", StringComparison.Ordinal)
+            .Replace("counter = Math.Max(counter, price.Stamp) + 1;", onReceive, StringComparison.Ordinal));
+
+        Assert.Contains(expected, await chapter.RunAsync(
+            chapter.Source("lamport-run").Replace("LamportReplica", "BusyReplica", StringComparison.Ordinal)));
     }
 
     // The steps of CockroachDB's TestHLClock (2014), without the one that it rejects as too far ahead.
@@ -93,14 +168,18 @@ public sealed class ClockChapterTests(ClockChapterTests.Chapter chapter) : IClas
     public async Task Cell_ChangedAsThePromptSays_ShowsWhatThePromptExpects(string cell, string before, string after, string expected) =>
         Assert.Contains(expected, await chapter.RunAsync(chapter.Source(cell).Replace(before, after, StringComparison.Ordinal)));
 
+    private Task<string?> FailingSeedsAsync(int seeds, string breaksGuarantee) =>
+        chapter.RunAsync($"Unstaged.FailingSeeds({seeds}, 2.Seconds, faults => {breaksGuarantee})");
+
     public sealed class Chapter() : ReaderSession("05-clocks.ipynb")
     {
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
                 "setup", "price", "wall-replica", "host", "host-node", "replay", "draw", "typo-wins", "cached-price",
-                "draw-ages", "story-events", "lamport-replica", "vector-compare", "vector-replica", "hybrid-replica");
-            await RunAsync(CountFailures);
+                "draw-ages", "story-events", "lamport-replica", "vector-compare", "vector-replica", "sibling-store",
+                "hybrid-replica");
+            await RunAsync(string.Join('\n', UnstagedFaults.Cell, UnstagedRuns));
         }
     }
 }

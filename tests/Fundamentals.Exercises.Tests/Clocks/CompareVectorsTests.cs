@@ -4,7 +4,7 @@ using Known = System.Collections.Generic.IReadOnlyDictionary<string, int>;
 
 namespace Fundamentals.Exercises.Tests.Clocks;
 
-public sealed class CompareVectorsTests() : AnswerTests<Func<Known, Known, CausalRelation>>(Chapter05.CompareVectors, cases: 76)
+public sealed class CompareVectorsTests() : AnswerTests<Func<Known, Known, CausalRelation>>(Chapter05.CompareVectors, cases: 78)
 {
     protected override Answers RightAnswers =>
     [
@@ -26,6 +26,12 @@ public sealed class CompareVectorsTests() : AnswerTests<Func<Known, Known, Causa
         ("a counter of 0 as later than a missing entry", (one, other) => Relation(
             other.Any(entry => !one.TryGetValue(entry.Key, out var count) || count < entry.Value),
             one.Any(entry => !other.TryGetValue(entry.Key, out var count) || count < entry.Value))),
+        ("pairs the counters by position", (one, other) => Relation(
+            one.Values.Zip(other.Values).Any(pair => pair.First < pair.Second),
+            one.Values.Zip(other.Values).Any(pair => pair.First > pair.Second))),
+        ("the same nodes in another order", (one, other) =>
+            one.Where(entry => entry.Value > 0).SequenceEqual(other.Where(entry => entry.Value > 0)) ? Equal
+            : Covers(other, one) ? Before : Covers(one, other) ? After : Concurrent),
         ("swaps Before and After", (one, other) => Clock(other).Compare(Clock(one))),
         ("every counter to be smaller", (one, other) => All(one, other, (mine, theirs) => mine < theirs) ? Before : All(one, other, (mine, theirs) => mine > theirs) ? After : All(one, other, (mine, theirs) => mine == theirs) ? Equal : Concurrent),
         ("from a single counter", (one, other) => !All(one, other, (mine, theirs) => mine >= theirs) ? Before : !All(one, other, (mine, theirs) => mine <= theirs) ? After : Equal),

@@ -1,6 +1,6 @@
 namespace Fundamentals.Exercises.Tests.Clocks;
 
-public sealed class LamportStampsTests() : AnswerTests<Func<IReadOnlyList<NodeEvent>, IEnumerable<long>>>(Chapter05.LamportTimestamps, cases: 43)
+public sealed class LamportStampsTests() : AnswerTests<Func<IReadOnlyList<NodeEvent>, IEnumerable<long>>>(Chapter05.LamportTimestamps, cases: 44)
 {
     protected override Answers RightAnswers =>
     [
@@ -17,6 +17,13 @@ public sealed class LamportStampsTests() : AnswerTests<Func<IReadOnlyList<NodeEv
         ("adds 1 to only one of the two", events => Stamp(events, (mine, sent) => Math.Max(mine, sent + 1))),
         ("sums the two timestamps", events => Stamp(events, (mine, sent) => mine + sent + 1)),
         ("one global counter", events => Enumerable.Range(1, events.Count).Select(i => (long)i)),
+        ("the sender may have moved on", events =>
+        {
+            var counters = new Dictionary<string, long>();
+            return events.Select(one => counters[one.Node] = 1 + Math.Max(
+                counters.GetValueOrDefault(one.Node), one.SentAt is { } sent ? counters[events[sent].Node] : 0));
+        }),
+        ("can send to several nodes … tokyo receives from event 0", DeliverEachMessageOnce),
         ("1 too low everywhere", events => Stamp(events, (mine, sent) => Math.Max(mine, sent) + 1).Select(time => time - 1)),
         ("the largest timestamp its node has seen … tried:    events = [paris, oslo receives from event 0, oslo] … expected: [1, 2, 3]", events => events.Select(_ => 7L)),
     ];
@@ -26,6 +33,16 @@ public sealed class LamportStampsTests() : AnswerTests<Func<IReadOnlyList<NodeEv
     {
         var before = Enumerable.Range(0, i).Where(j => events[j].Node == events[i].Node).Select(j => (int?)j).LastOrDefault();
         return 1 + new[] { before, events[i].SentAt }.Max(j => j is { } cause ? LongestChain(events, cause) : 0);
+    }
+
+    private static IEnumerable<long> DeliverEachMessageOnce(IReadOnlyList<NodeEvent> events)
+    {
+        var (counters, inFlight) = (new Dictionary<string, long>(), new Dictionary<int, long>());
+        foreach (var (i, one) in events.Index())
+        {
+            inFlight.Remove(one.SentAt ?? -1, out var sent);
+            yield return inFlight[i] = counters[one.Node] = Math.Max(counters.GetValueOrDefault(one.Node), sent) + 1;
+        }
     }
 
     private static List<long> Stamp(IReadOnlyList<NodeEvent> events, Func<long, long, long> receive)
