@@ -71,6 +71,7 @@ internal static class ReplicasOnDistinctNodes
             new("Your function returns a node twice. Two replicas on one machine fail together, so skip nodes that "
                 + "are already in the list.")
                 { OnlyWhere = attempt => attempt.Value is { } nodes && nodes.Distinct().Count() < nodes.Count },
+            GivesUpEarly(),
             new("Your function returns the right nodes in the wrong order. Keep the clockwise order: the first "
                 + "node is the owner, and the second takes over if it fails.")
                 { OnlyWhere = Attempts.IsReordered },
@@ -78,6 +79,14 @@ internal static class ReplicasOnDistinctNodes
     };
 
     private static List<string> Right(Case one) => [.. Walk(one).Distinct().Take(one.Count)];
+
+    private static Mistake<Case, IReadOnlyList<string>> GivesUpEarly() => new(
+        "Your function gives up before it has found count nodes. One node can have many points in a row, so walk a "
+        + "full lap if you need to.")
+    {
+        OnlyWhere = attempt =>
+            attempt.Value is { Count: > 0 } nodes && nodes.SequenceEqual(attempt.Right.Take(nodes.Count)),
+    };
 
     private static int Start(Case one) => Rings.OwnerIndex(one.Points, one.Position);
 
@@ -137,6 +146,11 @@ internal static class ReplicasOnDistinctNodes
             yield return new Case(ring, ring[^1].Position, nodes);
             yield return new Case(ring, ulong.MaxValue, nodes);
         }
+
+        // A small node beside a big one: the second replica is almost a whole lap away.
+        IReadOnlyList<RingPoint> lopsided =
+            [new(50, "small"), .. Enumerable.Range(1, 200).Select(i => new RingPoint(100 * (ulong)i, "big"))];
+        yield return new Case(lopsided, 60, 2);
 
         // Last, so that a walk without an end shows what else is wrong first.
         yield return new Case(small, 120, 5);

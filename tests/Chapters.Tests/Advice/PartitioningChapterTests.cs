@@ -5,30 +5,64 @@ namespace Chapters.Tests.Advice;
 public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter chapter)
     : IClassFixture<PartitioningChapterTests.Chapter>
 {
-    // Counts the clusters in which a joining node makes some key move between two old nodes.
-    private const string CountReshuffles = """
-        int CountReshuffles(Func<string[], Func<string, string>> build) => Enumerable.Range(1, 50).Count(seed =>
-        {
-            string[] old = [.. Keys.Numbered($"cluster-{seed}-", 2 + seed % 7)];
-            var (before, after) = (build(old), build([.. old, "new"]));
-            return keys.Take(200).Any(key => after(key) != before(key) && after(key) != "new");
-        });
-
+    private const string UnstagedRuns = """
         Func<string, string> UseRing(List<RingPoint> points) => key => FindOnRing(points, key);
+
+        // The clients may list the nodes in different orders, unless the text says that the order matters.
+        bool MovesKeysForNothing(Unstaged faults, Func<string[], Func<string, string>> build, bool isOrdered = false)
+        {
+            string[] old = [.. Keys.Numbered($"cluster-{faults.Seed}-", 2 + faults.Random.Next(7))];
+            string[] grown = [.. old.Append("new").OrderBy(_ => isOrdered ? 0 : faults.Random.NextDouble())];
+            var (before, after) = (build(old), build(grown));
+            return keys.Take(200).Any(key => after(key) != before(key) && after(key) != "new");
+        }
+
+        // Customers write at any point of the plan, and retry at fir if cedar refuses.
+        bool MigrationLosesAnItem(Unstaged faults, params string[] plan)
+        {
+            CartShard cedar = new() { IsServing = true }, fir = new();
+            var (refused, items) = (new List<string>(), new List<string>());
+            string CustomerOf(string item) => item[..1];
+            foreach (var step in plan)
+            {
+                for (var writes = faults.Random.Next(4); writes > 0; writes--)
+                {
+                    items.Add($"{faults.Random.Next(3)}-{items.Count}");
+                    if (!cedar.TryAdd(CustomerOf(items[^1]), items[^1]) && !fir.TryAdd(CustomerOf(items[^1]), items[^1]))
+                        refused.Add(items[^1]);
+                }
+                if (step == "copy")
+                    cedar.CopyTo(fir);
+                cedar.IsServing &= step != "stop";
+                fir.IsServing |= step == "start";
+            }
+            refused.ForEach(item => fir.TryAdd(CustomerOf(item), item));
+            return items.GroupBy(CustomerOf).Any(cart => fir.Carts.GetValueOrDefault(cart.Key) != string.Join(", ", cart));
+        }
         """;
 
     [Theory]
-    [InlineData("names => UseRing(BuildRing(names))", "0")]
-    [InlineData("names => UseRing(BuildVnodeRing(names, 20))", "0")]
-    [InlineData("names => key => FindByRendezvous(names, key)", "0")]
-    [InlineData("names => key => FindByJumping(names, key)", "0")]
-    [InlineData("names => key => FindByModulo(names, key)", "50")]
-    public async Task NodeJoins_KeysMoveBetweenOldNodes_OnlyWithModulo(string build, string expected)
-    {
-        await chapter.RunAsync(CountReshuffles);
+    [InlineData("MovesKeysForNothing(faults, names => UseRing(BuildRing(names)))", false)]
+    [InlineData("MovesKeysForNothing(faults, names => UseRing(BuildVnodeRing(names, 20)))", false)]
+    [InlineData("MovesKeysForNothing(faults, names => key => FindByRendezvous(names, key))", false)]
+    [InlineData("MovesKeysForNothing(faults, names => key => FindByJumping(names, key), isOrdered: true)", false)]
+    [InlineData("MovesKeysForNothing(faults, names => key => FindByJumping(names, key))", true)]
+    [InlineData("MovesKeysForNothing(faults, names => key => FindByModulo(names, key), isOrdered: true)", true)]
+    [InlineData("""MigrationLosesAnItem(faults, "copy", "copy", "stop", "copy", "start")""", false)]
+    [InlineData("""MigrationLosesAnItem(faults, "copy", "copy", "copy", "stop", "start")""", true)]
+    [InlineData("""MigrationLosesAnItem(faults, "copy", "stop", "start", "copy")""", true)]
+    public async Task UnstagedRuns_GoWrong_OnlyWhereTheTextSays(string breaksGuarantee, bool goesWrong) => Assert.Equal(
+        goesWrong,
+        await chapter.RunAsync($"Unstaged.FailingSeeds({Sweep.Of(300, 50)}, 1.Seconds, faults => {breaksGuarantee})") != "");
 
-        Assert.Equal(expected, await chapter.RunAsync($"CountReshuffles({build})"));
-    }
+    [Theory]
+    [InlineData("""$"{order.Customer}/{order.Date}" """, 5)]
+    [InlineData("""$"{order.Customer}/{Hash(order.Id) % 4}" """, 5)]
+    [InlineData("order.Country.ToLower()[..1]", 5)]
+    [InlineData("order.Customer.ToUpper()", 1)]
+    public async Task CompareKeys_AnnsPageAsksOneNode_OnlyIfTheCustomerDeterminesTheKey(string key, int nodes) =>
+        Assert.EndsWith($"Asks = {nodes} }}", await chapter.RunAsync(
+            $$"""CompareKeys(new() { ["yours"] = order => {{key}} }).Single().ToString()"""));
 
     [Fact]
     public async Task FindOnRing_WithVnodes_AgreesWithTheLibrary() => Assert.Equal("0", await chapter.RunAsync("""
@@ -46,23 +80,14 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
             """));
     }
 
-    [Fact]
-    public async Task Migration_WithAWriteAfterEveryStep_IsSafeOnlyIfItCopiesAfterStopping() =>
-        Assert.Equal("0 6", await chapter.RunAsync("""
-            int CountLosses(params string[] ending) => Enumerable.Range(1, 6).Count(copies =>
-            {
-                string[] plan = [.. Enumerable.Repeat("copy", copies), .. ending];
-                string[] items = [.. Keys.Numbered("item-", plan.Length)];
-                return RunPlan(plan, items).Cart != string.Join(", ", items.Prepend("milk"));
-            });
-
-            $"{CountLosses("stop", "copy", "start")} {CountLosses("copy", "stop", "start")}"
-            """));
-
     public sealed class Chapter() : ReaderSession("10-partitioning.ipynb")
     {
-        public override async ValueTask InitializeAsync() => await RunCellsAsync(
-            "setup", "modulo-by-hand", "draw-moves", "ring-by-hand", "vnodes", "measure-load", "draw-load",
-            "rendezvous-scores", "jump-moves", "shard-server", "migrate");
+        public override async ValueTask InitializeAsync()
+        {
+            await RunCellsAsync(
+                "setup", "modulo-by-hand", "draw-moves", "ring-by-hand", "vnodes", "measure-load", "draw-load",
+                "make-orders", "rendezvous-scores", "jump-moves", "shard-server");
+            await RunAsync(string.Join('\n', UnstagedFaults.Cell, UnstagedRuns));
+        }
     }
 }

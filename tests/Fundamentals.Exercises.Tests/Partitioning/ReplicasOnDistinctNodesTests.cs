@@ -2,7 +2,7 @@ using Fundamentals.Partitioning;
 
 namespace Fundamentals.Exercises.Tests.Partitioning;
 
-public sealed class ReplicasOnDistinctNodesTests() : AnswerTests<Func<IReadOnlyList<RingPoint>, ulong, int, IEnumerable<string>>>(Chapter10.ReplicasOnDistinctNodes, cases: 57)
+public sealed class ReplicasOnDistinctNodesTests() : AnswerTests<Func<IReadOnlyList<RingPoint>, ulong, int, IEnumerable<string>>>(Chapter10.ReplicasOnDistinctNodes, cases: 58)
 {
     protected override Answers RightAnswers =>
     [
@@ -33,6 +33,7 @@ public sealed class ReplicasOnDistinctNodesTests() : AnswerTests<Func<IReadOnlyL
 
             return found;
         }),
+        ("walk a full lap", (points, key, count) => Walk(points, Start(points, key)).Take(10 * count).Distinct().Take(count)),
         ("leaves out the key's owner", (points, key, count) => Walk(points, Start(points, key) + 1).Distinct().Take(count)),
         ("begins at the first point", (points, _, count) => Walk(points, 0).Distinct().Take(count)),
         ("in the wrong order", (points, key, count) => Walk(points, Start(points, key)).Distinct().Take(count).Order()),
