@@ -1,0 +1,98 @@
+namespace Chapters.Tests.Advice;
+
+/// <summary>
+/// A reader who breaks a rule that chapter 05, 06, 07 or 10 calls essential sees the damage in the chapter's own
+/// experiment. The edits redeclare classes, so these tests can't share a session with the chapters' other tests.
+/// </summary>
+public static class BrokenRuleTests
+{
+    [Trait("Runs", "InFull")]
+    public sealed class Clocks(ClockChapterTests.Chapter chapter) : IClassFixture<ClockChapterTests.Chapter>
+    {
+        [Theory]
+        [InlineData("wall-replica typo-wins", "Receive(price); //", "held = price; //", "5 €, or 500 €")]
+        [InlineData("lamport-replica lamport-run", "price.Beats(held)", "true", ", or ")]
+        [InlineData("vector-replica vector-run", "clock.Zip(price.Stamp, Math.Max)", "clock", "with 5 € and")]
+        [InlineData("hybrid-replica hybrid-run", "Math.Max(stamp, price.Stamp)", "stamp + 0", "with 5 €")]
+        [InlineData("sibling-store", "sibling.Number <= context", "true", "^Ann Cleo$")]
+        public Task Experiment_WithARuleBroken_ShowsIt(string cells, string rule, string broken, string result) =>
+            AssertOnlyTheEditShowsAsync(chapter, cells, rule, broken, result);
+    }
+
+    [Trait("Runs", "InFull")]
+    public sealed class Replication(ReplicationChapterTests.Chapter chapter)
+        : IClassFixture<ReplicationChapterTests.Chapter>
+    {
+        [Theory]
+        [InlineData("replica primary-cut-off", ">= SyncFollowers", ">= 0", "100 +88 +100")]
+        [InlineData("replica primary-cut-off", "message.Epoch < Epoch", "false", "0 +88 +88")]
+        [InlineData("monitor count-losses careful-monitor", "MaxBy", "MinBy", "100 +0 +100")]
+        [InlineData("careful-monitor", ".DistinctBy(response => response.Replica)", "", "100 +0 +100")]
+        [InlineData("careful-monitor", ">= 2", ">= 1", "100 +0 +100")]
+        [InlineData("leased-replica lease-losses", "Node.Now < LeaseExpiry", "true", "100 +88 +100")]
+        [InlineData("leased-replica lease-losses", "sentAt + ", "Node.Now + ", "10 +88 +10")]
+        [InlineData("fenced", "save.Token < HighestToken", "false", "final status is “ship it”")]
+        public Task Experiment_WithARuleBroken_ShowsIt(string cells, string rule, string broken, string result) =>
+            AssertOnlyTheEditShowsAsync(chapter, cells, rule, broken, result);
+    }
+
+    [Trait("Runs", "InFull")]
+    public sealed class Consensus(ConsensusChapterTests.Chapter chapter) : IClassFixture<ConsensusChapterTests.Chapter>
+    {
+        private const string Election = "electing-server draw-election first-election";
+        private const string Nights = "raft-server keep-asking count-double-grants random-nights";
+        private const string BadNights = "on +[1-9]";
+
+        [Theory]
+        [InlineData(Election, "=> VotedFor is null", "=> true", "Term 1 has 2 leaders")]
+        [InlineData(Election, "Voters.Count >= 2", "Voters.Count >= 1", "Term 1 has 2 leaders")]
+        [InlineData("electing-server log-server two-leaders", "message.Term < Term", "false", "800 ms. Tokyo: leader")]
+        [InlineData($"electing-server log-server {Nights}", "(\"follower\", message", "(Role, message", BadNights)]
+        [InlineData($"log-server {Nights}", "copies >= 2", "copies >= 1", BadNights)]
+        [InlineData($"log-server {Nights}", "message.LastEntry > LastEntry", "true", BadNights)]
+        [InlineData($"log-server {Nights}", "message.LastEntry > LastEntry", "message.Log.Length > Log.Length", BadNights)]
+        [InlineData($"log-server {Nights}", "OnCommand(\"no-op\")", "SendHeartbeat()", BadNights)]
+        [InlineData(Nights, "VotedFor is null && ", "", BadNights)]
+        [InlineData("raft-server", " && request.LastEntry >= LastEntry", "", "Job B gets the lock")]
+        [InlineData("token-check", "release.Token != state.Token", "false", "both jobs send invoices")]
+        public Task Experiment_WithARuleBroken_ShowsIt(string cells, string rule, string broken, string result) =>
+            AssertOnlyTheEditShowsAsync(chapter, cells, rule, broken, result);
+    }
+
+    [Trait("Runs", "InFull")]
+    public sealed class Partitioning(PartitioningChapterTests.Chapter chapter)
+        : IClassFixture<PartitioningChapterTests.Chapter>
+    {
+        private const string Migration = "shard-server migrate show-migration stop-first";
+
+        [Theory]
+        [InlineData(Migration, "!IsServing", "false", "ends up with “milk, eggs, tea”")]
+        [InlineData(Migration, "Unsent.Add(customer);", "", "ends up with “tea, jam”")]
+        [InlineData("vnodes vnode-moves", "{node}_{i}", "{node}_{i}_{nodes.Length}", "[1-9][0-9,]* move for nothing")]
+        public Task Experiment_WithARuleBroken_ShowsIt(string cells, string rule, string broken, string result) =>
+            AssertOnlyTheEditShowsAsync(chapter, cells, rule, broken, result);
+    }
+
+    /// <summary>Runs the cells with an edit to the first, then as they were. The last one is the experiment.</summary>
+    private static async Task AssertOnlyTheEditShowsAsync(
+        ReaderSession chapter, string cells, string rule, string broken, string resultPattern)
+    {
+        var ids = cells.Split(' ');
+        var source = chapter.Source(ids[0]);
+        Assert.Contains(rule, source);
+
+        var edited = await RunAsync(source.Replace(rule, broken, StringComparison.Ordinal));
+        var unedited = await RunAsync(source);
+
+        Assert.Matches(resultPattern, edited);
+        Assert.DoesNotMatch(resultPattern, unedited);
+
+        async Task<string?> RunAsync(string firstCell)
+        {
+            var output = await chapter.RunAsync(firstCell);
+            foreach (var id in ids.Skip(1))
+                output = await chapter.RunAsync(chapter.Source(id));
+            return output;
+        }
+    }
+}
