@@ -12,6 +12,7 @@ declare -A classes=(
     [browser]='Chapters.Tests.Live.*'
     [compatibility]='Chapters.Tests.Compatibility.*'
     [dotnet11]='Chapters.Tests.DotNet11.*'
+    [editor]='Chapters.Tests.Editor.*'
     [labs]='Chapters.Tests.Lab* Fundamentals.Labs.Tests.*'
     [packages]='Chapters.Tests.Packaging.*'
     [shop]='Incidents.* Shop.Tests.*'
@@ -70,6 +71,14 @@ install_packages() {
     "${as_root[@]}" apt-get update -qq
     "${as_root[@]}" apt-get install -y -qq --no-install-recommends "${packages[@]}" >/dev/null ||
         abort "Could not install: ${packages[*]}"
+}
+
+# Debian doesn't package code-server. Set FUNDAMENTALS_CODE_SERVER to use one that you already have.
+install_code_server() {
+    [ -z "${FUNDAMENTALS_CODE_SERVER:-}" ] || return
+    micromamba create --quiet --yes --prefix "$scratch/code-server" --override-channels --channel conda-forge code-server=4 ||
+        abort "Could not install code-server. Install micromamba, or set FUNDAMENTALS_CODE_SERVER to its path."
+    export FUNDAMENTALS_CODE_SERVER=$scratch/code-server/bin/code-server
 }
 
 check_scripts() {

@@ -11,8 +11,8 @@ updates:
   # The bundles are committed, so these pull requests fail until you rebuild them, as each folder's README describes.
   - package-ecosystem: npm
     directories:
-      - /src/Fundamentals.Book/FrontEnd
-      - /src/Fundamentals.Book/FrontEnd/plotly
+      - /src/FrontEnd
+      - /src/FrontEnd/plotly
       - /src/Fundamentals.Browser/Sqlite
     schedule:
       interval: monthly

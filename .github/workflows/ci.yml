@@ -29,7 +29,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        parts: [quick, notebooks compatibility, libraries labs shop, book, browser]
+        parts: [quick, notebooks compatibility, libraries labs shop, book, browser, editor]
     runs-on: ubuntu-latest
     timeout-minutes: 45
     steps:
@@ -40,6 +40,8 @@ jobs:
       - uses: actions/setup-node@v5
         with:
           node-version: 22
+      - uses: mamba-org/setup-micromamba@v3
+        if: matrix.parts == 'editor'
       - run: .ci/run ${{ matrix.parts }}
 
   # The README's first command in a fresh clone, under the kind of name that a home folder can have.
@@ -69,7 +71,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [libraries, notebooks, book, browser, labs, compatibility, packages, shop, dotnet11]
+        part: [libraries, notebooks, book, browser, editor, labs, compatibility, packages, shop, dotnet11]
     runs-on: ubuntu-latest
     timeout-minutes: 120
     steps:
@@ -81,7 +83,7 @@ jobs:
         with:
           node-version: 22
       - uses: mamba-org/setup-micromamba@v3
-        if: matrix.part == 'packages'
+        if: matrix.part == 'packages' || matrix.part == 'editor'
       - run: .ci/full ${{ matrix.part }}
 
   # Fails if a package has a known vulnerability. No other build asks, so an advisory never blocks a pull request.

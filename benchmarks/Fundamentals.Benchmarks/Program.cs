@@ -85,6 +85,9 @@ switch (args)
     case ["editor", var chromium, var notebook]:
         await EditorCosts.PrintAsync(chromium, notebook);
         return;
+    case ["vscode", var chromium, var editor, var book]:
+        await VsCodeCosts.PrintAsync(chromium, new Uri(editor), new Uri(book));
+        return;
     case ["playground", var chromium, var book, var minutes]:
         await PlaygroundCosts.PrintAsync(chromium, new Uri(book), int.Parse(minutes, CultureInfo.InvariantCulture));
         return;

@@ -18,9 +18,6 @@ internal sealed class BrowserSession
     private readonly CellContext _context = new();
     private readonly ScriptChain _chain;
     private readonly CellStack _stack;
-
-    // The namespaces that each cell on the stack has imported on behalf of the cells above it.
-    private readonly List<string[]> _usings = [];
     private readonly CellSteps _steps;
     private readonly OutputMessages _messages;
     private string? _progress;
@@ -61,48 +58,10 @@ internal sealed class BrowserSession
     /// <returns>Whether it ran to its end.</returns>
     public async Task<bool> RunAsync(RunRequest request)
     {
-        if (request.Keep >= 0 && request.Keep < _stack.Count)
-        {
-            _stack.Truncate(request.Keep);
-            _usings.RemoveRange(request.Keep, _usings.Count - request.Keep);
-        }
-
-        _stack.Push();
-        await ImportAsync(request.Usings);
-        var before = Array.ConvertAll(request.Watch, position => _stack.Snapshot(position, MaxValuesPerCell));
+        var findMutated = await _stack.BeginAsync(request.Keep, request.Usings, request.Watch, MaxValuesPerCell);
         var ok = await ExecuteAsync(request.Run, request.Name, request.Code);
-        foreach (var (position, snapshot) in request.Watch.Zip(before))
-        {
-            if (snapshot.IsOpaque || !snapshot.Matches(_stack.Snapshot(position, MaxValuesPerCell)))
-                Engine.Mutated(position);
-        }
-
+        Array.ForEach(findMutated(), Engine.Mutated);
         return ok;
-    }
-
-    private async Task ImportAsync(string[] namespaces)
-    {
-        string[] missing = [.. namespaces.Except(_usings.SelectMany(names => names), StringComparer.Ordinal)];
-        _usings.Add(missing);
-        if (missing.Length == 0 || await TryImportAsync(missing))
-            return;
-        // A mistyped namespace is an error in its own cell, not in this one.
-        foreach (var name in missing)
-            await TryImportAsync([name]);
-    }
-
-    private async Task<bool> TryImportAsync(string[] namespaces)
-    {
-        try
-        {
-            foreach (var part in _chain.Compile(new CellPart("usings", string.Concat(namespaces.Select(name => $"using {name};\n")))))
-                await part.RunAsync();
-            return true;
-        }
-        catch (CellCompilationException)
-        {
-            return false;
-        }
     }
 
     private async Task<bool> ExecuteAsync(int run, string cell, string code)

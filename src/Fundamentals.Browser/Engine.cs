@@ -1,5 +1,6 @@
 using System.Runtime.InteropServices.JavaScript;
 using System.Runtime.Versioning;
+using Fundamentals.Notebooks.Language.Editing;
 
 [assembly: SupportedOSPlatform("browser")]
 

@@ -1,4 +1,5 @@
 using System.Runtime.InteropServices;
+using Fundamentals.Kernel.Editor;
 using Fundamentals.Kernel.Execution;
 using Fundamentals.Kernel.Startup;
 using Fundamentals.Notebooks.Session;
@@ -6,7 +7,7 @@ using NetMQ;
 
 namespace Fundamentals.Kernel;
 
-/// <summary>The kernel program. A Jupyter client starts it with the path of a connection file.</summary>
+/// <summary>The kernel program. A Jupyter client starts it with the path of a connection file, and VS Code with a pipe's.</summary>
 internal static class Program
 {
     private const int BadStart = 2;
@@ -28,6 +29,8 @@ internal static class Program
         ThreadPool.SetMinThreads(threads + SpareThreads, completionThreads);
         try
         {
+            if (arguments is ["--editor", var pipe])
+                await EditorMode.RunAsync(pipe);
             var commandLine = CommandLine.Parse(arguments);
             if (commandLine.ConnectionFile is null)
             {

@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Fundamentals.Cli.Editor;
 
 namespace Chapters.Tests;
 
@@ -8,8 +9,9 @@ public sealed class EditorSetupTests
     private static readonly JsonNode Container = NewContainer.Configuration["customizations"]!["vscode"]!;
 
     [Fact]
-    public void Extensions_InTheContainer_OptOutOfTheImagesCSharpExtension() =>
-        Assert.Contains("-ms-dotnettools.csharp", Container["extensions"]!.AsArray().GetValues<string>());
+    public void Extensions_InTheContainer_AreOursWithJupyterAsAFallback() => Assert.Subset(
+        Container["extensions"]!.AsArray().GetValues<string>().ToHashSet(),
+        new HashSet<string> { $"${{containerWorkspaceFolder}}/my-course/{ExtensionPackage.Name}", "ms-toolsai.jupyter" });
 
     [Fact]
     public void Settings_InTheContainerCloneAndWorkspace_OpenNotebooksInTheBuiltInEditor()

@@ -1,6 +1,7 @@
 using System.Text;
 using System.Xml.Linq;
 using Fundamentals.Book.Pages;
+using Fundamentals.Cli.Editor;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Workspaces;
 using Fundamentals.Notebooks.Documents;
@@ -27,6 +28,32 @@ public sealed class WorkspaceTests
         Assert.Equal(Sources(published, CellKind.Markdown).SelectMany(Links).Count(), Texts(name).SelectMany(Links).Count());
         var afterEachPrediction = string.Concat(Texts(name)).Split("**Predict.**").Skip(1);
         Assert.All(afterEachPrediction, text => Assert.Contains("open the explanation</summary>", text));
+    }
+
+    [Fact]
+    public void Chapter_KeepsThePicturesThatAnswerNoPrediction()
+    {
+        var kept = Notebook("02-cap.ipynb").Cells.Where(cell => !cell.Outputs.IsEmpty).Select(cell => cell.Id).ToList();
+        var all = Files.Keys.Where(WorkspaceFile.IsNotebook).SelectMany(name => Notebook(name).Cells);
+
+        Assert.Contains("system", kept);
+        Assert.DoesNotContain("ex1-stub", kept);
+        Assert.DoesNotContain(all, cell => cell.Metadata.ContainsKey("answer") && !cell.Outputs.IsEmpty);
+    }
+
+    [Fact]
+    public void Outline_ListsTheWholeCourse_WithHelpForEveryExercise()
+    {
+        var course = CourseOutline.Of([.. Files.Select(file => new WorkspaceFile(file.Key, file.Value))]);
+        var entries = course.Outline.SelectMany(WithDescendants).ToList();
+
+        Assert.Equal([3, 18, 4, 9, 13], course.Outline.Select(group => group.Children.Count));
+        Assert.Equal(["00", "01", "12"], course.Outline[0].Children[0].Children.Take(3).Select(stop => stop.Title[..2]));
+        Assert.All(entries.Select(entry => entry.Path).OfType<string>(), path => Assert.Contains(path, Files.Keys));
+        Assert.Equal(entries.Select(entry => entry.Exercise).OfType<string>().Distinct().Count(), course.Help.Count);
+
+        static IEnumerable<CourseOutline.Entry> WithDescendants(CourseOutline.Entry entry) =>
+            entry.Children.SelectMany(WithDescendants).Prepend(entry);
     }
 
     [Fact]

@@ -57,7 +57,7 @@ internal sealed class ExerciseCosts(IBrowser browser, Uri book)
         })
         """) / 1000;
 
-    private static async Task<double> RunAsync(ILocator cell)
+    internal static async Task<double> RunAsync(ILocator cell)
     {
         var milliseconds = await cell.Locator(".run").EvaluateAsync<double>(TimeRun);
         var status = await cell.Locator(".state").TextContentAsync();

@@ -51,7 +51,11 @@ internal sealed partial class ChapterHelp(BookPlan plan, PlannedPage page)
         string? StageCheck(int index) => help[index].IsStage ? chapter.Cells[index].Source : null;
     }
 
-    private static Exercise? CheckedBy(Cell cell) =>
+    /// <summary>Gets the start of a cell's check, such as <c>Chapter00.CatchUp.Check(</c>, or an empty string.</summary>
+    public static string CheckIn(Cell cell) => CheckCall().Match(cell.Source).Value;
+
+    /// <summary>Finds the exercise that a cell checks.</summary>
+    public static Exercise? CheckedBy(Cell cell) =>
         cell.Kind == CellKind.Code && CheckCall().Match(cell.Source) is { Success: true } call
             ? ExerciseNames.Find(call.Groups["chapter"].Value, call.Groups["name"].Value)
             : null;

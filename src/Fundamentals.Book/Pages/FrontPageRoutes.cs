@@ -49,7 +49,8 @@ internal static class FrontPageRoutes
             """;
     }
 
-    private static IEnumerable<(string Title, string Text)> RoutesIn(string chapter)
+    /// <summary>Finds each route's heading and Markdown in a chapter's text.</summary>
+    public static IEnumerable<(string Title, string Text)> RoutesIn(string chapter)
     {
         var headings = MarkdownHtml.Parse(chapter).OfType<HeadingBlock>().Where(heading => heading.Level <= 3)
             .SkipWhile(heading => MarkdownHtml.PlainText(heading.Inline) != Heading).Skip(1).ToList();

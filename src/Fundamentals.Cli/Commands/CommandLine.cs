@@ -22,6 +22,7 @@ internal static class CommandLine
         Exit codes: 0 success, 1 a cell failed, an output differs or a history violates its model, 2 bad input, 3 undecided, 130 stopped with Ctrl-C.
         """)
     {
+        CodeCommand.Create(),
         ServeCommand.Create(),
         ServeCommand.CreateBuild(),
         RunCommand.Create(),

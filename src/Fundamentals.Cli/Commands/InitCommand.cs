@@ -1,4 +1,5 @@
 using System.CommandLine;
+using Fundamentals.Cli.Editor;
 using Fundamentals.Cli.Kernelspecs;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Workspaces;
@@ -12,6 +13,29 @@ internal static class InitCommand
 
     public static Command Create()
     {
+        var directory = CreateDirectoryArgument();
+        var command = new DescribedCommand("init", "Writes your own copy of the course, for VS Code or Jupyter.")
+        {
+            Details = """
+                The notebooks show only the pictures that answer no prediction, and each explanation is folded away.
+                Run it again after an upgrade: it adds new files and refreshes untouched ones, but never overwrites your work.
+                """,
+            Examples = ["init", "init ~/distributed-systems"],
+        };
+        command.Add(directory);
+        command.SetAction(async (arguments, cancellationToken) =>
+        {
+            var (workspace, isNew) = await WriteAsync(arguments.GetValue(directory), cancellationToken);
+            if (isNew)
+                ExplainNextSteps(DisplayPath.Of(workspace, Environment.CurrentDirectory));
+            return ExitCodes.Success;
+        });
+        return command;
+    }
+
+    /// <summary>Creates the optional argument that names the workspace.</summary>
+    public static Argument<string?> CreateDirectoryArgument()
+    {
         var directory = new Argument<string?>("DIR")
         {
             Description = $"The folder to write to. Default: the current workspace, or else '{DefaultFolderName}'.",
@@ -22,20 +46,11 @@ internal static class InitCommand
             foreach (var token in result.Tokens.Where(token => token.Value.StartsWith('-')))
                 result.AddError($"Unrecognized option '{token.Value}'.");
         });
-        var command = new DescribedCommand("init", "Writes your own copy of the course, for VS Code or Jupyter.")
-        {
-            Details = """
-                The notebooks have no outputs, and the explanation after each prediction is folded away.
-                Run it again after an upgrade: it adds new files and refreshes untouched ones, but never overwrites your work.
-                """,
-            Examples = ["init", "init ~/distributed-systems"],
-        };
-        command.Add(directory);
-        command.SetAction((arguments, cancellationToken) => InitAsync(arguments.GetValue(directory), cancellationToken));
-        return command;
+        return directory;
     }
 
-    private static async Task<int> InitAsync(string? typed, CancellationToken cancellationToken)
+    /// <summary>Creates or upgrades a workspace, reports what changed, and returns its full path.</summary>
+    public static async Task<(string Path, bool IsNew)> WriteAsync(string? typed, CancellationToken cancellationToken)
     {
         var folder = Environment.CurrentDirectory;
         var course = Repository.Own
@@ -43,17 +58,20 @@ internal static class InitCommand
         var surrounding = Repository.Find(folder);
         var target = Target(typed ?? DefaultTarget(surrounding), folder, course);
         if (course.IsCheckout)
-            await BuildLabsAsync(course, cancellationToken);
+        {
+            // Building this program builds everything else that the workspace needs.
+            await BuildAsync(course, "Fundamentals.Labs", "lab library", cancellationToken);
+            await BuildAsync(course, "Fundamentals.Kernel", "C# engine", cancellationToken);
+        }
 
         string[] progressFolders =
             surrounding is { IsWorkspace: false } ? [surrounding.Notebooks, course.Notebooks] : [course.Notebooks];
-        var report = new Workspace(target).Update(WorkspaceContents.Of(course), progressFolders, cancellationToken);
+        var files = WorkspaceContents.Of(course);
+        var report = new Workspace(target).Update([.. files, .. ExtensionPackage.Of(course, files)], progressFolders, cancellationToken);
         Console.WriteLine(report.Describe(DisplayPath.Of(target, folder)));
         foreach (var warning in report.Warnings)
             await Console.Error.WriteLineAsync(TerminalText.Line($"warning: {warning}"));
-        if (report.IsNew)
-            ExplainNextSteps(DisplayPath.Of(target, folder));
-        return ExitCodes.Success;
+        return (target, report.IsNew);
     }
 
     private static string DefaultTarget(Repository? surrounding) => surrounding switch
@@ -74,23 +92,20 @@ internal static class InitCommand
         return target;
     }
 
-    // Building this program builds every other library that the notebooks load.
-    private static async Task BuildLabsAsync(Repository checkout, CancellationToken cancellationToken)
+    private static async Task BuildAsync(Repository checkout, string name, string what, CancellationToken cancellationToken)
     {
-        Console.WriteLine("Building the lab library ...");
-        var project = checkout.ProjectFile("Fundamentals.Labs");
+        Console.WriteLine($"Building the {what} ...");
+        var project = checkout.ProjectFile(name);
         string[] arguments = ["build", project, "-c", "Release", "-nologo", "-v", "quiet"];
         var command = DotnetCommand.For(project, arguments);
         var (code, output) = await DotnetCommand.RunAsync(command, onLine: null, cancellationToken);
         if (code != 0)
-            throw DotnetCommand.Failure("The lab library", "build", output);
+            throw DotnetCommand.Failure($"The {what}", "build", output);
     }
 
     private static void ExplainNextSteps(string target) => Console.WriteLine($"""
 
-        What to do next:
-          1. Install the kernel, if you haven't yet: {CommandLine.Prefix} install
-          2. Open the folder {target} in VS Code or JupyterLab.
-          3. Start with 00-start-here.ipynb.
+        To open it in VS Code: {CommandLine.Prefix} code "{target}"
+        For JupyterLab, install the kernel first, and then open 00-start-here.ipynb: {CommandLine.Prefix} install
         """);
 }

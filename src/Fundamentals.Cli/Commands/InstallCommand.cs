@@ -12,7 +12,7 @@ internal static class InstallCommand
     {
         var options = new KernelOptions();
         var force = new Option<bool>("--force") { Description = "Replace the kernel even if it belongs to another product." };
-        var command = new DescribedCommand("install", "Installs the C# kernel for Jupyter and VS Code. Python is not required.")
+        var command = new DescribedCommand("install", "Installs the C# kernel for Jupyter. Python is not required.")
         {
             Details = "From a checkout, this compiles the kernel first. Running it again replaces the kernel; running kernels keep working.",
             Examples = ["install", "install --prefix ~/venvs/course", "install --name my-csharp"],
@@ -55,13 +55,8 @@ internal static class InstallCommand
 
             Get your own copy of the notebooks, if you haven't yet: {{CommandLine.Prefix}} init
 
-            In VS Code:
-              1. Install the Jupyter extension. Decline "Polyglot Notebooks" or ".NET Interactive Notebooks" if it's offered.
-              2. For completion after a dot, run "Preferences: Open User Settings (JSON)" and add:
-                   "jupyter.completionTriggerCharacters": { "csharp": ["."] }
-              3. Open a notebook and choose Select Kernel > Jupyter Kernel > {{KernelSpec.DisplayName}}.
-                 If it isn't listed, click the Refresh icon at the top of that list.
             In Jupyter, the kernel is selected automatically.
+            VS Code needs no kernel. To use the course there: {{CommandLine.Prefix}} code
 
             To remove it: {{removal}}
             """);

@@ -18,7 +18,7 @@ namespace Fundamentals.Cli.Serving;
 internal sealed class BookServer : IAsyncDisposable
 {
     // The only accepted host name, which defeats DNS rebinding. The Host header's port isn't checked, so forwarded
-    // ports work. Codespaces sends this name too, and puts the public one in X-Forwarded-Host.
+    // ports work. A codespace may use its own name too.
     private const string HostName = "localhost";
 
     // A worker gets its policy from its own script. This one lets cells load the engine but not reach other machines.
@@ -27,10 +27,12 @@ internal sealed class BookServer : IAsyncDisposable
     private readonly TaskCompletionSource<RequestDelegate> _book =
         new(TaskCreationOptions.RunContinuationsAsynchronously);
     private readonly WebApplication _app;
+    private readonly string[] _hostNames;
 
     private BookServer(int port)
     {
         Address = string.Create(CultureInfo.InvariantCulture, $"http://{HostName}:{port}/");
+        _hostNames = CodespaceName(port) is { } name ? [HostName, name] : [HostName];
 
         // The empty builder reads no environment variables or settings files, and logs nothing.
         var builder = WebApplication.CreateEmptyBuilder(new() { ContentRootPath = AppContext.BaseDirectory });
@@ -94,10 +96,16 @@ internal sealed class BookServer : IAsyncDisposable
     /// <summary>Stops at once, without waiting for downloads to finish.</summary>
     public async ValueTask DisposeAsync() => await _app.DisposeAsync();
 
+    private static string? CodespaceName(int port) =>
+        Environment.GetEnvironmentVariable("CODESPACE_NAME") is [_, ..] name
+        && Environment.GetEnvironmentVariable("GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN") is [_, ..] domain
+            ? string.Create(CultureInfo.InvariantCulture, $"{name}-{port}.{domain}")
+            : null;
+
     private Task RequireHostName(HttpContext context, RequestDelegate next)
     {
         var (request, response) = (context.Request, context.Response);
-        if (request.Host.Host.Equals(HostName, StringComparison.OrdinalIgnoreCase))
+        if (_hostNames.Contains(request.Host.Host, StringComparer.OrdinalIgnoreCase))
             return next(context);
 
         // Browsers keep saved work for each host name, so serving the book under a second one would hide that work.

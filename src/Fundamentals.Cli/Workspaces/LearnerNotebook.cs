@@ -1,4 +1,6 @@
 using Fundamentals.Book.Pages;
+using Fundamentals.Cli.Verifying;
+using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 using Markdig.Syntax;
 
@@ -17,7 +19,7 @@ internal sealed class LearnerNotebook
     private bool _hasAsked;
     private bool _isInAnswer;
 
-    /// <summary>Clears the outputs, folds the explanations and points the links into the workspace.</summary>
+    /// <summary>Keeps only the pictures that answer nothing, folds the explanations and points the links into the workspace.</summary>
     public static NotebookDocument From(NotebookDocument published, WorkspaceLinks links)
     {
         var reader = new LearnerNotebook();
@@ -34,8 +36,15 @@ internal sealed class LearnerNotebook
         // In a checkout whose outputs were cleared, any cell could be the one that answers.
         if (_hasAsked && (!code.Outputs.IsEmpty || code.ExecutionCount is null))
             (_hasAsked, _isInAnswer) = (false, true);
-        return code.WithOutputs([], executionCount: null);
+        // A measurement belongs to the machine that made it.
+        var isKept = !_isInAnswer && code.Outputs.Any(IsPicture)
+            && !code.HasTag(OutputComparison.MeasuresTag) && !code.HasTag(OutputComparison.VariesTag);
+        return code.WithOutputs(isKept ? code.Outputs : [], executionCount: null);
     }
+
+    private static bool IsPicture(CellOutput output) =>
+        ((output as DisplayOutput)?.Data ?? (output as ResultOutput)?.Data)?.Data.Keys
+            .Any(type => type is MimeBundle.Plotly or "image/svg+xml") == true;
 
     private string Fold(string markdown)
     {

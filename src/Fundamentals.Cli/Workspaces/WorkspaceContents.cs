@@ -65,7 +65,8 @@ internal static class WorkspaceContents
         return [.. files.DistinctBy(file => file.Name).OrderBy(file => file.Name, StringComparer.Ordinal)];
     }
 
-    private static byte[] ReadResource(string name)
+    /// <summary>Reads a file that is embedded in this program.</summary>
+    public static byte[] ReadResource(string name)
     {
         using var resource = typeof(WorkspaceContents).Assembly.GetManifestResourceStream(name)!;
         var bytes = new byte[resource.Length];

@@ -14,6 +14,7 @@ internal sealed record CommandLine(string? ConnectionFile, bool AllowUnsigned)
           install, uninstall      register or unregister this kernel with Jupyter and VS Code
           --connection-file PATH  the file with addresses and key; -f PATH and PATH alone mean the same
           --allow-unsigned        accept a connection file with an empty key: anyone who can reach the ports can run code
+          --editor PIPE           serve the course's VS Code extension instead, which starts this program itself
         """;
 
     /// <summary>Reads the arguments.</summary>

@@ -138,10 +138,13 @@ public sealed partial class CSharpSession : IDisposable
     }
 
     /// <summary>Starts observing which earlier cells each cell mutates.</summary>
-    internal async Task<MutationRecorder> RecordMutationsAsync()
+    internal async Task<MutationRecorder> RecordMutationsAsync() => new(await CreateStackAsync().ConfigureAwait(false));
+
+    /// <summary>Creates a stack for the cells from now on. Use it only while no cell runs.</summary>
+    internal async Task<CellStack> CreateStackAsync()
     {
         await Volatile.Read(ref _queue).ConfigureAwait(false);
-        return new MutationRecorder(new CellStack(_chain));
+        return new CellStack(_chain);
     }
 
     // Waits until no cell has run for so long.

@@ -2,7 +2,7 @@ using System.Text.Json.Serialization;
 
 namespace Fundamentals.Playground.Page;
 
-// What the page is told. FrontEnd/playground/contract.ts in Fundamentals.Book documents the same types.
+// What the page is told. FrontEnd/playground/contract.ts documents the same types.
 internal sealed record Reply(Frame? Frame = null, string? Error = null, string? Link = null, string? Code = null)
 {
     public IReadOnlyList<FieldView>? Fields { get; init; }

@@ -97,6 +97,24 @@ public sealed class BookServerTests : IAsyncLifetime
         Assert.Equal(HttpStatusCode.OK, response.StatusCode);
     }
 
+    [Theory]
+    [InlineData("mine", HttpStatusCode.OK)]
+    [InlineData("yours", HttpStatusCode.BadRequest)]
+    public async Task Serve_InACodespace_AcceptsOnlyItsOwnName(string codespace, HttpStatusCode expected)
+    {
+        var port = Ports.Free();
+        Environment.SetEnvironmentVariable("CODESPACE_NAME", "mine");
+        Environment.SetEnvironmentVariable("GITHUB_CODESPACES_PORT_FORWARDING_DOMAIN", "example");
+        await using var server = await BookServer.ListenAsync(port);
+        Environment.SetEnvironmentVariable("CODESPACE_NAME", null);
+        _ = server.ServeAsync(_folder["book"], _end.Token);
+        using var request = new HttpRequestMessage(HttpMethod.Get, server.Address) { Headers = { Host = $"{codespace}-{port}.example" } };
+
+        using var response = await _client.SendAsync(request, TestContext.Current.CancellationToken);
+
+        Assert.Equal(expected, response.StatusCode);
+    }
+
     [Fact]
     public async Task Serve_UnderAnotherName_Refuses()
     {

@@ -38,7 +38,7 @@ public sealed class BrowserEngineTests : IDisposable
         Assert.True(_folder.Has("book/playground.html"));
         Assert.True(Book.IsUpToDate());
         _folder.Write("notebooks/01-a.ipynb", NotebookText.Of(NotebookText.Markdown("# B")));
-        _folder.Write("src/Fundamentals.Book/FrontEnd/node_modules/a.js", "");
+        _folder.Write("src/FrontEnd/node_modules/a.js", "");
         Assert.True(engine.IsUpToDate());
         File.Delete(source);
         Assert.False(engine.IsUpToDate());

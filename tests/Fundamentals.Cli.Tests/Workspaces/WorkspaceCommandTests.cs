@@ -27,6 +27,16 @@ public sealed class WorkspaceCommandTests : IDisposable
     }
 
     [Fact]
+    public async Task Code_WithAnEditorThatDoesNotExist_IsRefusedBeforeWritingAnything()
+    {
+        var result = await CliInProcess.RunAsync(_folder.Path, "code", "mine", "--editor", "no-such-editor");
+
+        Assert.Equal(ExitCodes.BadInput, result.ExitCode);
+        Assert.Contains("--editor: 'no-such-editor'", result.Error);
+        Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
+    }
+
+    [Fact]
     public async Task Run_InAWorkspaceInsideACheckout_UsesTheWorkspace()
     {
         WriteWorkspace("1 + 1");

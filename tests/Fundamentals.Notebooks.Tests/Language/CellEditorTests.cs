@@ -177,6 +177,15 @@ public sealed class CellEditorTests
         Assert.Equal(id, Ask(_editor.Hover, [Shop], code)!.Symbol.DocumentationIds[0]);
 
     [Fact]
+    public void Signatures_OfALibraryWithAnXmlFile_HaveItsDocCommentsAsPlainText()
+    {
+        var overload = Ask(_editor.Signatures, [], "new List<int>().AddRange(§")!.Overloads[0];
+
+        Assert.EndsWith("to the end of the List.", overload.Summary);
+        Assert.Contains("cannot be null", overload.Parameter!.Summary);
+    }
+
+    [Fact]
     public void Hover_OverACellsOwnType_ShowsItsDocComment() =>
         Assert.Equal("What a Customer bought.", Ask(_editor.Hover, [Shop], "Or§der.Empty")!.Symbol.Summary);
 

@@ -1,4 +1,4 @@
-// Generated from Fundamentals.Book/FrontEnd/editor/main by `npm run build`.
+// Generated from src/FrontEnd/editor/main by `npm run build`.
 /*!
 Includes CodeMirror, Lezer, crelt, style-mod, w3c-keyname and find-cluster-break (codemirror.net), under this license:
 

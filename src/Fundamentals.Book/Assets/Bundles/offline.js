@@ -1,4 +1,4 @@
-// Generated from Fundamentals.Book/FrontEnd/workers/offline by `npm run build`.
+// Generated from src/FrontEnd/workers/offline by `npm run build`.
 /*!
 The book's service worker includes Workbox (https://github.com/GoogleChrome/workbox), under this license:
 

@@ -1,4 +1,4 @@
-// Generated from Fundamentals.Book/FrontEnd/plotly by `npm run build`.
+// Generated from src/FrontEnd/plotly by `npm run build`.
 /*!
 @plotly/d3 v3.8.1
 

@@ -1,4 +1,4 @@
-// Generated from Fundamentals.Book/FrontEnd/search/main by `npm run build`.
+// Generated from src/FrontEnd/search/main by `npm run build`.
 /*!
 Includes MiniSearch (https://github.com/lucaong/minisearch), under the MIT license:
 

@@ -16,6 +16,15 @@ internal sealed class CellEditor(SessionReferences references, CSharpCompilation
 
     private readonly CellsAbove _above = new(references, options);
 
+    /// <summary>Creates an editor that finds libraries on disk. It shares nothing with a session, so both can work at once.</summary>
+    /// <param name="folder">The notebook's folder.</param>
+    public static CellEditor In(string folder)
+    {
+        var context = new SessionLoadContext();
+        var references = new DirectiveResolver(folder, context);
+        return new(references, new ScriptChain(references, new CellSourceResolver(folder), context).Options(scriptClassName: null));
+    }
+
     /// <summary>Compiles one more of the cells above, so that a single thread can do other work in between.</summary>
     /// <param name="above">Their code.</param>
     /// <param name="forDiagnostics">Whether to compile method bodies too, which only diagnostics need.</param>

@@ -1,6 +1,6 @@
 namespace Fundamentals.Notebooks.Language.Editing;
 
-// These mirror the types in the book's contract.ts. Positions are UTF-16 offsets into the cell's code.
+// These mirror the types in FrontEnd/contract.ts. Positions are UTF-16 offsets into the cell's code.
 
 /// <summary>An error or warning to underline.</summary>
 /// <param name="From">Where it starts.</param>
@@ -19,13 +19,13 @@ internal sealed record Suggestion(string Label, string Kind);
 /// <summary>A description of a symbol.</summary>
 /// <param name="Signature">Its declaration, without namespaces.</param>
 /// <param name="DocumentationIds">Where to look for its documentation: its own ID, then those it inherits from.</param>
-/// <param name="Summary">Its doc comment, if a cell declares it.</param>
+/// <param name="Summary">Its doc comment, if that is in a cell or beside a library on disk.</param>
 /// <param name="Parameter">The parameter whose argument is being typed.</param>
 internal sealed record SymbolHelp(
     string Signature, IReadOnlyList<string> DocumentationIds, string? Summary, ParameterHelp? Parameter);
 
-/// <summary>A parameter, and where it is in the signature.</summary>
-internal sealed record ParameterHelp(string Name, int From, int To);
+/// <summary>A parameter, where it is in the signature, and its doc comment.</summary>
+internal sealed record ParameterHelp(string Name, int From, int To, string? Summary = null);
 
 /// <summary>The symbol that the word from <paramref name="From"/> to <paramref name="To"/> refers to.</summary>
 internal sealed record HoverHelp(int From, int To, SymbolHelp Symbol);

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Text.RegularExpressions;
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
@@ -5,7 +6,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace Fundamentals.Notebooks.Language.Editing;
 
 /// <summary>Describes a symbol for a tooltip.</summary>
-/// <remarks>The browser has no XML library, so the worker looks up a library's documentation.</remarks>
+/// <remarks>The browser has no XML library and no XML files, so its worker looks up a library's documentation.</remarks>
 internal static partial class SymbolText
 {
     private static readonly SymbolDisplayFormat Format = SymbolDisplayFormat.MinimallyQualifiedFormat
@@ -26,16 +27,27 @@ internal static partial class SymbolText
         var signature = string.Concat(parts);
         var marked = parameter is null || from == signature.Length
             ? null
-            : new ParameterHelp(parameter.Name, from, from + parameter.Name.Length);
-        return new SymbolHelp(signature, DocumentationIdsOf(symbol), CommentOf(symbol), marked);
+            : new ParameterHelp(
+                parameter.Name, from, from + parameter.Name.Length, LibraryText(symbol, $"<param name=\"{parameter.Name}\">", "</param>"));
+        string[] ids = [.. InLibraries(symbol).Select(each => each.GetDocumentationCommentId()).OfType<string>()];
+        return new SymbolHelp(signature, ids, CommentOf(symbol) ?? LibraryText(symbol, "<summary>", "</summary>"), marked);
     }
 
-    private static string[] DocumentationIdsOf(ISymbol symbol) =>
-    [
-        .. WithInherited(((symbol as IMethodSymbol)?.ReducedFrom ?? symbol).OriginalDefinition)
+    private static IEnumerable<ISymbol> InLibraries(ISymbol symbol) =>
+        WithInherited(((symbol as IMethodSymbol)?.ReducedFrom ?? symbol).OriginalDefinition)
             .Where(each => each.Locations is [{ IsInMetadata: true }, ..])
-            .Select(each => each.OriginalDefinition.GetDocumentationCommentId()).OfType<string>(),
-    ];
+            .Select(each => each.OriginalDefinition);
+
+    private static string? LibraryText(ISymbol symbol, string startTag, string endTag) => InLibraries(symbol)
+        .Select(each => each.GetDocumentationCommentXml()?.Split(startTag) is [_, var rest, ..] ? rest.Split(endTag)[0] : null)
+        .OfType<string>()
+        .Select(xml => Tag().Replace(xml, tag => ShortName(tag.Groups["name"].Value)))
+        .Select(text => WebUtility.HtmlDecode(string.Join(' ', text.Split((char[]?)null, StringSplitOptions.RemoveEmptyEntries))))
+        .FirstOrDefault();
+
+    // "M:System.Console.Write(System.String)" becomes "Write".
+    private static string ShortName(string reference) =>
+        reference is [_, ':', ..] ? reference.Split('(', '`')[0].Replace(".#ctor", "").Split('.', ':')[^1] : reference;
 
     private static IEnumerable<ISymbol> WithInherited(ISymbol symbol)
     {

@@ -1,0 +1,147 @@
+// Runs cells on request, one at a time, each after the cells that it needs.
+import { type Content, element } from "../dom";
+import type { LiveCell } from "./cell";
+import { Stopped } from "./engine";
+import { formatDuration, formatMegabytes } from "./format";
+import type { CellNode } from "../shared/graph";
+import type { Notebook } from "./notebook";
+import { RecordedOutputs } from "./recorded-outputs";
+import { planRun, type StackEntry } from "../shared/stack";
+
+export class Runner {
+  readonly #notebook: Notebook;
+  readonly #downloadBar = element("progress", { max: 1, ariaLabel: "Loading C#" });
+  #stack: StackEntry[] = [];
+  #queue = Promise.resolve();
+
+  /** @param isBuilding Whether the engine is still being built. */
+  constructor(notebook: Notebook, private readonly isBuilding: () => boolean) {
+    this.#notebook = notebook;
+    notebook.engine.onLoading = (loaded, total) => this.#showDownload(loaded, total);
+    notebook.engine.onStop = () => { this.#stack = []; };
+    notebook.on("remove", (cell) => { if (cell.isQueued) this.stop(); });
+  }
+
+  /** Starts the engine and loads the course's libraries, so that the reader's first run doesn't wait for them. */
+  warmUp(): void {
+    const { engine, cells: [first] } = this.#notebook;
+    if (engine.isStarted) return;
+    // A failure is reported when the reader runs a cell.
+    this.#enqueue(async () => {
+      await engine.start();
+      if (!first?.data?.isSetup || first.isEdited || this.#stack.length > 0) return;
+      await this.#execute(this.#notebook.nodeOf(first));
+    }, () => {});
+  }
+
+  run(cell: LiveCell): void {
+    if (cell.isQueued) return;
+    cell.isQueued = true;
+    if (this.isBuilding()) cell.showStatus("This cell will run as soon as C# is built");
+    else cell.showStatus(this.#stack.length > 0 ? "Waiting" : "Starting C#");
+    this.#enqueue(async () => {
+      if (!cell.isQueued) return;
+      await this.#runWithDependencies(cell);
+      cell.isQueued = false;
+    }, (error) => {
+      if (error instanceof Stopped) return;
+      cell.isQueued = false;
+      cell.showStatus(`The C# engine failed: ${error.message}`);
+    });
+  }
+
+  /** Stops the running cell and cancels the queued ones. */
+  stop(): void {
+    const hadRun = this.#stack.length > 0;
+    for (const cell of this.#notebook.cells.filter(({ isQueued }) => isQueued)) {
+      cell.isQueued = false;
+      cell.showStatus(hadRun ? "Stopped. C# is restarting." : "Stopped");
+    }
+    this.#notebook.engine.stop();
+    if (hadRun) this.warmUp();
+  }
+
+  #enqueue(job: () => Promise<void>, onError: (error: Error) => void): void {
+    this.#queue = this.#queue.then(job).catch(onError);
+  }
+
+  // Each run reveals what the cell mutates, and the reader may still be typing, so every step is planned afresh.
+  async #runWithDependencies(cell: LiveCell): Promise<void> {
+    const notebook = this.#notebook;
+    const failed = new Set<string>();
+    for (;;) {
+      await notebook.engine.start();
+      await notebook.analyze();
+      const target = notebook.nodeOf(cell);
+      const broken = [...target.needs].find(({ signature }) => failed.has(signature));
+      if (broken) return cell.showStatus(this.#cellOf(broken).link(), " failed, and this cell depends on it.");
+
+      const plan = planRun(this.#stack, notebook.graph, target);
+      if (plan.restart) {
+        cell.showStatus("Restarting C#");
+        notebook.engine.stop();
+        continue;
+      }
+      const next = plan.cells[0]!;
+      const name = this.#cellOf(next).name.toLowerCase();
+      cell.showStatus(next === target ? "Running" : `Running ${name} first (${plan.cells.length - 1} to go)`);
+      this.#stack.length = plan.keep;
+      const entry = await this.#execute(next);
+      if (next === target) return;
+      if (entry.failed) failed.add(next.signature);
+    }
+  }
+
+  async #execute(node: CellNode): Promise<StackEntry> {
+    const notebook = this.#notebook;
+    const cell = this.#cellOf(node);
+    const stack = this.#stack;
+    const unset = stack.find((entry) => entry.unsupported && [...node.reads].some(({ key }) => key === entry.node.key));
+    const known = notebook.mutationsOf(node);
+    const touched = [...node.touches].map(({ key }) => stack.findIndex((entry) => entry.node.key === key));
+    const request = { name: cell.name, keep: stack.length, usings: node.usings, watch: known ? [] : touched };
+    const outputs = new RecordedOutputs(cell.outputs);
+    try {
+      // A skipped cell still takes its place on the engine's stack.
+      const result = await notebook.engine.run({ ...request, code: unset ? "" : cell.code }, outputs);
+      const mutated = known ?? result.mutated.map((position) => stack[position]!.node.key);
+      const reason = unset ? ["It depends on ", this.#cellOf(unset.node).link(), "."] : result.unsupported;
+      if (reason) showUnsupported(cell, outputs, [reason].flat());
+      else cell.showStatus(result.ok ? `Took ${formatDuration(result.milliseconds)}` : "Failed with an error");
+
+      const entry = { node, mutated, failed: !result.ok && !reason, unsupported: Boolean(reason) };
+      stack.push(entry);
+      notebook.recordResult(cell, node, mutated, result, outputs.html);
+      return entry;
+    } catch (error) {
+      notebook.discardResult(cell);
+      throw error;
+    } finally {
+      outputs.end();
+    }
+  }
+
+  #cellOf(node: CellNode): LiveCell {
+    return this.#notebook.cells.find(({ key }) => key === node.key)!;
+  }
+
+  #showDownload(loaded: number, total: number): void {
+    const cell = this.#notebook.cells.find(({ isQueued }) => isQueued);
+    this.#downloadBar.value = loaded / total;
+    if (loaded >= total) return cell?.showStatus("Starting C#");
+    const amount = `${formatMegabytes(loaded)} of ${formatMegabytes(total)} MB`;
+    cell?.showStatus(this.#downloadBar, ` Downloading C# (first run only): ${amount}`);
+  }
+}
+
+function showUnsupported(cell: LiveCell, outputs: RecordedOutputs, reason: Content[]): void {
+  const keepsOriginal = !cell.isEdited && cell.originalOutputs !== "";
+  if (keepsOriginal) {
+    outputs.clear();
+    for (const output of element("template", { innerHTML: cell.originalOutputs }).content.children) {
+      outputs.add(output.outerHTML);
+    }
+  }
+  const saved = keepsOriginal ? " Showing the notebook's saved output." : "";
+  cell.showStatus("This cell cannot run in a browser. ", ...reason, saved);
+}

@@ -1,0 +1,30 @@
+// Features of every page, including pages opened from disk.
+import "../saved-work/page/main";
+import { addReview } from "../review/main";
+import { plotlyFrom } from "./charts/library";
+import { addPhoneCharts } from "./charts/setup";
+import { addFolds } from "./folds";
+import { addDefinitions } from "./glossary/setup";
+import { followLinks } from "./link-target";
+import { addPresentLink, isPresenting, loadPresenterView } from "./presenting";
+import { addQuestions } from "./questions";
+import { loadScript } from "./scripts";
+import { addSearch } from "./search/setup";
+import "../shared/debugger/main";
+import "./exercise-help";
+import "./stepper/main";
+import "./guesses/main";
+
+if (isPresenting) {
+  void loadPresenterView();
+} else {
+  addPresentLink();
+  addSearch();
+  addQuestions();
+  addReview();
+  addFolds();
+  addDefinitions();
+  followLinks();
+}
+addPhoneCharts();
+window.plotlyFor = plotlyFrom(() => loadScript("assets/plotly.min.js"));

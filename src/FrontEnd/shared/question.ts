@@ -1,0 +1,86 @@
+// Turns a multiple-choice question's lists into buttons with feedback. The folded answer stays for printing.
+import type { QuestionData } from "../contract";
+import { button, element, required } from "../dom";
+import { mergePicks } from "../saved-work/data/answers";
+
+interface Option {
+  item: HTMLElement;
+  choose: HTMLButtonElement;
+  feedback: HTMLElement;
+}
+
+/** Where a question keeps the indexes of the options that the reader has tried. */
+export interface Picks {
+  read(question: QuestionData): number[];
+  write(picks: number[], question: QuestionData): void;
+}
+
+export class Question {
+  readonly #data: QuestionData;
+  readonly #saved: Picks;
+  readonly #options: Option[];
+  readonly #answer: HTMLDetailsElement;
+  readonly #clear = button("Clear my answer", () => this.#reset(), { className: "clear-answer" });
+
+  constructor(root: HTMLElement, saved: Picks) {
+    this.#saved = saved;
+    this.#data = dataOf(root);
+    this.#answer = required(root, ":scope > details:has(> .explanations)");
+    const explanations = required(this.#answer, ".explanations").children;
+    const items = [...root.querySelectorAll<HTMLElement>(":scope > .options > li")];
+    this.#options = items.map((item, index) => this.#addOption(item, explanations[index]!, index));
+    root.append(this.#clear);
+    root.role = "group";
+    root.setAttribute("aria-labelledby", root.firstElementChild!.id ||= this.#data.key);
+    root.classList.add("interactive");
+  }
+
+  render(): void {
+    const picks = this.#picks;
+    const isSolved = picks.includes(this.#data.right);
+    this.#options.forEach(({ item, choose, feedback }, index) => {
+      const isPicked = picks.includes(index);
+      item.classList.toggle("right", isPicked && index === this.#data.right);
+      item.classList.toggle("wrong", isPicked && index !== this.#data.right);
+      choose.ariaPressed = String(isPicked);
+      feedback.hidden = !isPicked && !isSolved;
+      required(feedback, ".retry").hidden = isSolved;
+    });
+    this.#answer.open = isSolved;
+    this.#clear.hidden = !isSolved;
+  }
+
+  get #picks(): number[] {
+    return this.#saved.read(this.#data);
+  }
+
+  set #picks(picks: number[]) {
+    this.#saved.write(picks, this.#data);
+    this.render();
+  }
+
+  #addOption(item: HTMLElement, explanation: Element, index: number): Option {
+    const choose = button("", () => this.#pick(index), { className: "option" });
+    choose.append(...item.childNodes);
+    const retry = element("span", { className: "retry" }, " Try another option.");
+    const text = explanation.cloneNode(true).childNodes;
+    const feedback = element("div", { className: "feedback", tabIndex: -1 }, ...text, retry);
+    item.append(choose, feedback);
+    return { item, choose, feedback };
+  }
+
+  #pick(index: number): void {
+    if (!this.#picks.includes(this.#data.right)) this.#picks = mergePicks(this.#picks, [index]);
+    // A screen reader continues with the explanation, and Tab with the next option.
+    this.#options[index]!.feedback.focus();
+  }
+
+  #reset(): void {
+    this.#picks = [];
+    this.#options[0]!.choose.focus();
+  }
+}
+
+export function dataOf(root: HTMLElement): QuestionData {
+  return JSON.parse(root.dataset.question!) as QuestionData;
+}

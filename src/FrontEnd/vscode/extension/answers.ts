@@ -1,0 +1,65 @@
+// A learner's predictions and answers, in .answers.json beside the notebooks. docs/running.md describes the format.
+import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
+import { basename, dirname, join } from "node:path";
+
+const VERSION = 1;
+export const ANSWERS_FILE = ".answers.json";
+
+export interface CellAnswer {
+  guess?: string;
+  /** The options that were tried, by the question's revision. */
+  picks?: Record<string, number[]>;
+}
+
+interface AnswerFile {
+  version: number;
+  /** By file name, then by cell ID. */
+  notebooks: Record<string, Record<string, CellAnswer>>;
+}
+
+/** The file can't be used, and has been left as it is. */
+export class UnreadableAnswers extends Error {}
+
+export function readAnswers(notebook: string): Record<string, CellAnswer> {
+  return read(fileOf(notebook)).notebooks[basename(notebook)] ?? {};
+}
+
+/** Reads the file again first, because another window may have changed it. */
+export function saveAnswer(notebook: string, key: string, change: CellAnswer): void {
+  const path = fileOf(notebook);
+  const file = read(path);
+  const cells = file.notebooks[basename(notebook)] ?? {};
+  const picks = change.picks && { picks: { ...cells[key]?.picks, ...change.picks } };
+  file.notebooks[basename(notebook)] = { ...cells, [key]: { ...cells[key], ...change, ...picks } };
+  const temporary = `${path}.${process.pid}.tmp`;
+  writeFileSync(temporary, `${JSON.stringify(file, null, 2)}\n`);
+  renameSync(temporary, path);
+}
+
+const fileOf = (notebook: string): string => join(dirname(notebook), ANSWERS_FILE);
+
+const isObject = (value: unknown): value is Record<string, unknown> =>
+  typeof value === "object" && value !== null && !Array.isArray(value);
+
+function isAnswer(value: unknown): boolean {
+  if (!isObject(value)) return false;
+  const { guess = "", picks = {} } = value;
+  return typeof guess === "string" && isObject(picks) && Object.values(picks).every(Array.isArray);
+}
+
+function read(path: string): AnswerFile {
+  if (!existsSync(path)) return { version: VERSION, notebooks: {} };
+  let file: unknown;
+  try {
+    file = JSON.parse(readFileSync(path, "utf8").trimStart());
+  } catch (error) {
+    throw new UnreadableAnswers(`${path} can't be read: ${(error as Error).message}. Fix or delete it.`);
+  }
+  if (isObject(file) && Number(file.version) > VERSION) {
+    throw new UnreadableAnswers(`${path} is from a newer version of the course. Upgrade, and run \`fundamentals code\` again.`);
+  }
+  const isValid = isObject(file) && file.version === VERSION && isObject(file.notebooks)
+    && Object.values(file.notebooks).every((cells) => isObject(cells) && Object.values(cells).every(isAnswer));
+  if (!isValid) throw new UnreadableAnswers(`${path} isn't in the course's format. Fix or delete it.`);
+  return file as AnswerFile;
+}

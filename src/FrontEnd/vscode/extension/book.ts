@@ -1,0 +1,48 @@
+// Opens the book or its presenter view, which `serve` provides from a terminal.
+import { existsSync } from "node:fs";
+import { basename, dirname } from "node:path";
+import { setTimeout } from "node:timers/promises";
+import * as vscode from "vscode";
+import { programsOf } from "./workspace";
+
+const ADDRESS = "http://localhost:5050";
+const TERMINAL = "The book";
+
+export function addBookCommands(context: vscode.ExtensionContext): vscode.Disposable {
+  return vscode.Disposable.from(
+    vscode.commands.registerCommand("fundamentals.book", () => openBook(context, "")),
+    vscode.commands.registerCommand("fundamentals.present", () => {
+      const path = vscode.window.activeNotebookEditor?.notebook.uri.fsPath ?? "";
+      const chapter = /^\d\d-.*(?=\.ipynb$)/.exec(basename(path))?.[0] ?? "00-start-here";
+      return openBook(context, `${chapter}.html?present`);
+    }),
+  );
+}
+
+async function openBook(context: vscode.ExtensionContext, page: string): Promise<void> {
+  if (!await isServed() && !await serve(context)) return;
+  await vscode.env.openExternal(await vscode.env.asExternalUri(vscode.Uri.parse(`${ADDRESS}/${page}`)));
+}
+
+async function serve(context: vscode.ExtensionContext): Promise<boolean> {
+  const { dotnet, tool } = programsOf(context);
+  if (!existsSync(tool)) {
+    void vscode.window.showErrorMessage("The course's tool has moved. Run `fundamentals code` again, or `fundamentals serve`.");
+    return false;
+  }
+  // In the workspace, it would serve the learner's notebooks, which lack most outputs.
+  const terminal = vscode.window.terminals.find(({ name, exitStatus }) => name === TERMINAL && !exitStatus)
+    ?? vscode.window.createTerminal({ name: TERMINAL, shellPath: dotnet, shellArgs: [tool, "serve"], cwd: dirname(tool), isTransient: true });
+  terminal.show(true);
+  while (!await isServed()) {
+    if (terminal.exitStatus) {
+      void vscode.window.showErrorMessage("The book's server has stopped. To see why, run `fundamentals serve` in a terminal.");
+      return false;
+    }
+    await setTimeout(500);
+  }
+  return true;
+}
+
+const isServed = (): Promise<boolean> =>
+  fetch(`${ADDRESS}/assets/book.css`, { signal: AbortSignal.timeout(2000) }).then(({ ok }) => ok, () => false);

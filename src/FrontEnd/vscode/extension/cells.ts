@@ -1,0 +1,44 @@
+// Reads a notebook's cells as VS Code presents an .ipynb file.
+import * as vscode from "vscode";
+import type { PredictionAnswer } from "../../contract";
+
+export const NOTEBOOK_TYPE = "jupyter-notebook";
+
+/** docs/writing-a-chapter.md describes these. */
+interface Markers {
+  jupyter?: { source_hidden?: boolean };
+  tags?: string[];
+  answer?: PredictionAnswer;
+  guesses?: (string | number)[];
+  minutes?: number;
+}
+
+export function isOurs(notebook: vscode.NotebookDocument): boolean {
+  const metadata = notebook.metadata.metadata as { kernelspec?: { name?: string } } | undefined;
+  return notebook.uri.scheme === "file" && metadata?.kernelspec?.name === "fundamentals-csharp";
+}
+
+export const isCode = (cell: vscode.NotebookCell): boolean => cell.kind === vscode.NotebookCellKind.Code;
+
+export const codeCells = (notebook: vscode.NotebookDocument): vscode.NotebookCell[] => notebook.getCells().filter(isCode);
+
+export const textOf = (cell: vscode.NotebookCell): string => cell.document.getText().replaceAll("\r\n", "\n");
+
+export const markersOf = (cell: vscode.NotebookCell): Markers => (cell.metadata.metadata as Markers | undefined) ?? {};
+
+/** The cell's ID in the file. A new or pasted cell may not have one of its own yet. */
+export function keyOf(cell: vscode.NotebookCell): string {
+  const id = cell.metadata.id as string | undefined;
+  const isUnique = id !== undefined && cell.notebook.getCells().find(({ metadata }) => metadata.id === id) === cell;
+  return isUnique ? id : cell.document.uri.fragment;
+}
+
+export function headingsOf(cell: vscode.NotebookCell): string[] {
+  return isCode(cell) ? [] : [...textOf(cell).matchAll(/^#+ (.*)/gm)].map(([, heading]) => heading!);
+}
+
+export function cellWith(document: vscode.TextDocument): vscode.NotebookCell | undefined {
+  return vscode.workspace.notebookDocuments.flatMap(codeCells).find((cell) => cell.document === document);
+}
+
+export const rangeOf = ({ index }: vscode.NotebookCell): { start: number; end: number } => ({ start: index, end: index + 1 });

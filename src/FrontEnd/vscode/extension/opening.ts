@@ -1,0 +1,86 @@
+// Prepares one of the course's notebooks when it's opened: folds its scaffolding and selects our kernel.
+import { join } from "node:path";
+import * as vscode from "vscode";
+import { codeCells, headingsOf, isOurs, markersOf, NOTEBOOK_TYPE, rangeOf } from "./cells";
+import { findWorkspace } from "./workspace";
+
+const { executeCommand } = vscode.commands;
+
+/** For each notebook, the cell that a link leads to, which mustn't end up inside a fold. */
+const destinations = new WeakMap<vscode.NotebookDocument, number>();
+
+export function prepareNotebooks(context: vscode.ExtensionContext, controller: string): vscode.Disposable {
+  const prepared = new WeakSet<vscode.NotebookEditor>();
+  const prepare = async (editor: vscode.NotebookEditor | undefined): Promise<void> => {
+    if (!editor || !isOurs(editor.notebook) || prepared.has(editor)) return;
+    // The editor becomes active before it has cells, and until then the commands silently do nothing.
+    if (editor !== vscode.window.activeNotebookEditor || editor.visibleRanges.every((range) => range.isEmpty)) return;
+    prepared.add(editor);
+    await selectOnce(context, editor, controller);
+    await fold(editor);
+  };
+  void welcome(context).then(() => prepare(vscode.window.activeNotebookEditor));
+  return vscode.Disposable.from(
+    vscode.window.onDidChangeActiveNotebookEditor(prepare),
+    vscode.window.onDidChangeNotebookEditorVisibleRanges(({ notebookEditor }) => prepare(notebookEditor)),
+  );
+}
+
+/** Opens a notebook at a cell, or at the first of the headings that it has. Anchors match their headings too. */
+export async function openAt(uri: vscode.Uri, place: number | string[]): Promise<void> {
+  const notebook = await vscode.workspace.openNotebookDocument(uri);
+  const index = typeof place === "number" ? Math.min(place, notebook.cellCount - 1) : findHeading(notebook, place);
+  if (index === undefined) return void await vscode.window.showNotebookDocument(notebook);
+  destinations.set(notebook, index);
+  const range = new vscode.NotebookRange(index, index + 1);
+  const editor = await vscode.window.showNotebookDocument(notebook, { selections: [range] });
+  const deeper = findGoingDeeper(notebook);
+  if (deeper !== undefined && deeper <= index) await executeCommand("notebook.unfold", { index: deeper, levels: 1, direction: "down" });
+  editor.selection = range;
+  editor.revealRange(range, vscode.NotebookEditorRevealType.AtTop);
+}
+
+function findHeading(notebook: vscode.NotebookDocument, names: string[]): number | undefined {
+  const letters = (text: string): string => text.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
+  return names.flatMap((name) =>
+    notebook.getCells().filter((cell) => headingsOf(cell).some((heading) => letters(heading) === letters(name))))[0]?.index;
+}
+
+function findGoingDeeper(notebook: vscode.NotebookDocument): number | undefined {
+  return notebook.getCells().find((cell) => headingsOf(cell)[0]?.startsWith("Going deeper"))?.index;
+}
+
+async function fold(editor: vscode.NotebookEditor): Promise<void> {
+  const { notebook, selection } = editor;
+  const ranges = codeCells(notebook).filter((cell) => markersOf(cell).jupyter?.source_hidden).map(rangeOf);
+  if (ranges.length > 0) await executeCommand("notebook.cell.collapseCellInput", { ranges, document: notebook.uri });
+  const deeper = findGoingDeeper(notebook);
+  if (deeper === undefined || Math.max(selection.start, destinations.get(notebook) ?? 0) >= deeper) return;
+  if (editor !== vscode.window.activeNotebookEditor) return;
+  await executeCommand("notebook.fold", { index: deeper, levels: 1, direction: "down" });
+  editor.selection = destinations.has(notebook) ? new vscode.NotebookRange(destinations.get(notebook)!, destinations.get(notebook)! + 1) : selection;
+}
+
+// VS Code remembers each notebook's kernel, so a reader who then picks another one keeps it.
+async function selectOnce(context: vscode.ExtensionContext, editor: vscode.NotebookEditor, id: string): Promise<void> {
+  const key = `selected ${editor.notebook.uri.toString()}`;
+  if (context.workspaceState.get(key)) return;
+  await executeCommand("notebook.selectKernel", { notebookEditor: editor, id, extension: context.extension.id });
+  await context.workspaceState.update(key, true);
+}
+
+// A notebook that opened before this extension did lacks its renderers, or even shows as JSON.
+async function welcome(context: vscode.ExtensionContext): Promise<void> {
+  const workspace = findWorkspace();
+  if (!workspace) return;
+  const isFirstTime = !context.workspaceState.get("welcomed");
+  await context.workspaceState.update("welcomed", true);
+  const tabs = vscode.window.tabGroups.all.flatMap((group) => group.tabs).flatMap((tab) => {
+    const { input } = tab;
+    const isHalfOpen = input instanceof vscode.TabInputText || (isFirstTime && input instanceof vscode.TabInputNotebook);
+    return isHalfOpen && input.uri.path.endsWith(".ipynb") && !tab.isDirty ? [{ tab, uri: input.uri }] : [];
+  });
+  await vscode.window.tabGroups.close(tabs.map(({ tab }) => tab));
+  const first = isFirstTime && tabs.length === 0 ? [vscode.Uri.file(join(workspace, "00-start-here.ipynb"))] : [];
+  for (const uri of [...first, ...tabs.map((tab) => tab.uri)]) await executeCommand("vscode.openWith", uri, NOTEBOOK_TYPE, { preview: false });
+}

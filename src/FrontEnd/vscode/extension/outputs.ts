@@ -1,0 +1,94 @@
+// Turns the engine's outputs, which are in the notebook's format, into those that VS Code shows and saves.
+import * as vscode from "vscode";
+
+type Lines = string | string[];
+
+type Output =
+  | { output_type: "stream"; name: "stdout" | "stderr"; text: Lines }
+  | { output_type: "error"; ename: string; evalue: string; traceback: string[] }
+  | { output_type: "display_data" | "execute_result"; data: Record<string, unknown>; metadata: object; execution_count?: number };
+
+export interface OutputMessage {
+  /** The number of the run that it belongs to, which may have ended. */
+  run: number;
+  /** Null clears the cell's outputs. */
+  output: Output | null;
+  displayId: string | null;
+  isUpdate: boolean;
+}
+
+/** The outputs of one run of a cell. */
+export class CellOutputs {
+  readonly #outputs: Output[] = [];
+  readonly #displays = new Map<string, Output>();
+  #shown: { output: Output; length: number; cell: vscode.NotebookCellOutput }[] = [];
+
+  has(displayId: string): boolean {
+    return this.#displays.has(displayId);
+  }
+
+  add({ output, displayId, isUpdate }: OutputMessage): void {
+    const last = this.#outputs.at(-1);
+    if (!output) {
+      this.#outputs.length = 0;
+    } else if (output.output_type === "stream" && last?.output_type === "stream" && last.name === output.name) {
+      last.text = joined(last.text) + joined(output.text);
+    } else if (isUpdate) {
+      const index = this.#outputs.indexOf(this.#displays.get(displayId!)!);
+      if (index >= 0) this.#outputs[index] = output;
+    } else {
+      this.#outputs.push(output);
+    }
+    if (output && displayId) this.#displays.set(displayId, output);
+  }
+
+  /** Shows what has changed since the last call, so that a chart isn't drawn again for each line below it. */
+  show(execution: vscode.NotebookCellExecution): void {
+    if (this.#shown.length > this.#outputs.length) {
+      this.#shown = [];
+      void execution.clearOutput();
+    }
+    this.#outputs.forEach((output, index) => {
+      const shown = this.#shown[index];
+      const length = output.output_type === "stream" ? joined(output.text).length : 0;
+      if (shown?.output === output && shown.length === length) return;
+      if (shown && shown.output.output_type !== output.output_type) return this.#replaceAll(execution);
+      const cell = shown?.cell ?? convert(output);
+      void (shown ? execution.replaceOutputItems(itemsOf(output), cell) : execution.appendOutput(cell));
+      this.#shown[index] = { output, length, cell };
+    });
+  }
+
+  #replaceAll(execution: vscode.NotebookCellExecution): void {
+    this.#shown = [];
+    void execution.clearOutput();
+    this.show(execution);
+  }
+}
+
+export function errorOutput(name: string, message: string): vscode.NotebookCellOutput {
+  return convert({ output_type: "error", ename: name, evalue: message, traceback: message.split("\n") });
+}
+
+const joined = (lines: Lines): string => [lines].flat().join("");
+
+// VS Code's serializer reads these metadata to write the output back as it came.
+function convert(output: Output): vscode.NotebookCellOutput {
+  const details = output.output_type === "error" ? { originalError: output }
+    : output.output_type === "stream" ? {}
+    : { metadata: output.metadata, executionCount: output.execution_count };
+  return new vscode.NotebookCellOutput(itemsOf(output), { outputType: output.output_type, ...details });
+}
+
+function itemsOf(output: Output): vscode.NotebookCellOutputItem[] {
+  const Item = vscode.NotebookCellOutputItem;
+  if (output.output_type === "stream") return [Item[output.name](joined(output.text))];
+  if (output.output_type === "error") {
+    return [Item.error({ name: output.ename, message: output.evalue, stack: output.traceback.join("\n") })];
+  }
+  return Object.entries(output.data).map(([mime, value]) => {
+    if (mime.endsWith("json")) return Item.json(value, mime);
+    const text = joined(value as Lines);
+    return /^image\/(?!svg)/.test(mime) ? new Item(Buffer.from(text, "base64"), mime) : Item.text(text, mime);
+  });
+}

@@ -1,0 +1,211 @@
+// Runs one notebook's cells on request, one at a time, each after the cells that it needs.
+import * as vscode from "vscode";
+import { planRun } from "../../shared/stack";
+import { codeCells, textOf } from "./cells";
+import type { Node } from "./dependencies";
+import { Stopped } from "./engine";
+import { CellOutputs, errorOutput, type OutputMessage } from "./outputs";
+import type { Session } from "./sessions";
+
+const COURSE_SETUP = /^#!import "(\.\.\/)*setup\.csx"$/;
+const ONLY_IMPORTS = /^(#!import "[^"]*setup\.csx"\s*)+$/;
+
+interface Run {
+  number: number;
+  cell: vscode.NotebookCell;
+  outputs: CellOutputs;
+  isShown: boolean;
+}
+
+interface Step {
+  /** How many cells still have to run before the one that the reader asked for. */
+  toGo: number;
+  /** The engine rewinds for it, and watches what it mutates. */
+  isPlanned: boolean;
+}
+
+export class Runner {
+  /** The cells that are waiting or running. */
+  readonly #executions = new Map<vscode.NotebookCell, vscode.NotebookCellExecution>();
+  readonly #waiting: vscode.NotebookCell[] = [];
+  /** Each cell's latest run. */
+  readonly #runs = new Map<vscode.NotebookCell, Run>();
+  #count = 0;
+  #interrupt = new vscode.CancellationTokenSource();
+  #working: Promise<void> | undefined;
+
+  constructor(private readonly controller: vscode.NotebookController, private readonly session: Session) {
+    session.onOutputs = (outputs) => this.#receive(outputs);
+  }
+
+  run(cells: vscode.NotebookCell[]): Promise<void> {
+    for (const cell of cells.filter((each) => !this.#executions.has(each))) {
+      this.#executions.set(cell, this.controller.createNotebookCellExecution(cell));
+      this.#waiting.push(cell);
+    }
+    return this.#working ??= this.#work().finally(() => { this.#working = undefined; });
+  }
+
+  interrupt(): void {
+    this.#cancelWaiting();
+    this.#interrupt.cancel();
+    this.#interrupt = new vscode.CancellationTokenSource();
+  }
+
+  async #work(): Promise<void> {
+    for (let cell; (cell = this.#waiting.shift());) {
+      const execution = this.#executions.get(cell)!;
+      execution.start(Date.now());
+      const ok = await this.#runTarget(cell, this.#interrupt.token).catch((error: Error) => {
+        if (error instanceof Stopped) return undefined;
+        void execution.appendOutput(errorOutput("EngineError", error.message));
+        return false;
+      });
+      this.#executions.delete(cell);
+      execution.end(ok, Date.now());
+      if (!ok) this.#cancelWaiting();
+      this.session.announceChange();
+    }
+  }
+
+  #cancelWaiting(): void {
+    for (const cell of this.#waiting.splice(0)) {
+      this.#executions.get(cell)!.end(undefined);
+      this.#executions.delete(cell);
+    }
+  }
+
+  // Only the course's simulations are safe to repeat. A lab or the reader's own notebook changes the real world.
+  #runTarget(cell: vscode.NotebookCell, token: vscode.CancellationToken): Promise<boolean | undefined> {
+    const [first] = codeCells(this.session.notebook);
+    return first && COURSE_SETUP.test(textOf(first).trim()) ? this.#runAsIfFresh(cell, token) : this.#runOnTop(cell, token);
+  }
+
+  // Each run reveals what the cell mutates, and the reader may still be typing, so every step is planned afresh.
+  async #runAsIfFresh(cell: vscode.NotebookCell, token: vscode.CancellationToken): Promise<boolean | undefined> {
+    const { session } = this;
+    for (;;) {
+      const graph = await session.analyze();
+      const target = graph.find((node) => node.cell === cell);
+      if (!target || token.isCancellationRequested) return undefined;
+      const plan = planRun(session.stack, graph, target);
+      if (plan.restart) {
+        session.stop();
+        continue;
+      }
+      const next = graph[plan.cells[0]!.index]!;
+      session.stack.length = plan.keep;
+      const ok = await this.#execute(next, cell, token, { toGo: plan.cells.length - 1, isPlanned: true });
+      if (next === target) return ok;
+      if (!ok) return this.#blame(next, cell, token);
+    }
+  }
+
+  async #runOnTop(cell: vscode.NotebookCell, token: vscode.CancellationToken): Promise<boolean | undefined> {
+    const { session } = this;
+    const graph = await session.analyze();
+    const target = graph.find((node) => node.cell === cell);
+    if (!target) return undefined;
+    const missing = graph.filter((node) => target.needs.has(node) && !session.stack.some((ran) => ran.node.key === node.key));
+    const chosen = await chooseFrom(missing);
+    for (const [index, node] of [...chosen ?? [], target].entries()) {
+      if (!chosen || token.isCancellationRequested) return undefined;
+      const ok = await this.#execute(node, cell, token, { toGo: chosen.length - index, isPlanned: false });
+      if (!ok) return node === target ? false : this.#blame(node, cell, token);
+    }
+    // The reader has decided to skip the others, and isn't asked again.
+    session.stack.push(...missing.map((node) => ({ node, mutated: [], failed: false, unsupported: false })));
+    return true;
+  }
+
+  async #execute(node: Node, target: vscode.NotebookCell, token: vscode.CancellationToken, { toGo, isPlanned }: Step): Promise<boolean> {
+    const { engine, stack, dependencies } = this.session;
+    // An output that the reader didn't ask for could answer a prediction, so it only replaces an earlier one.
+    const isShown = !isPlanned || node.cell === target || node.cell.outputs.length > 0;
+    const number = ++this.#count;
+    const run = { number, cell: node.cell, outputs: new CellOutputs(), isShown };
+    this.#runs.set(node.cell, run);
+    const known = isPlanned ? dependencies.mutationsOf(node) : [];
+    const watch = known ? [] : [...node.touches].map(({ key }) => stack.findIndex((entry) => entry.node.key === key));
+    const request = { run: number, code: node.code, keep: isPlanned ? stack.length : -1, usings: node.usings, watch };
+    const status = toGo > 0 ? vscode.window.setStatusBarMessage(`$(sync~spin) Running the cells that this one needs (${toGo} to go)`) : undefined;
+    let finish = run.isShown ? this.#begin(node, number, target) : undefined;
+    let ok: boolean | undefined;
+    try {
+      const result = await engine.run(request, token);
+      const mutated = known ?? result.mutated.map((position) => stack[position]!.node.key);
+      ok = result.ok;
+      stack.push({ node, mutated, failed: !ok, unsupported: false });
+      if (ok && isPlanned) dependencies.recordMutations(node, mutated);
+      if (!ok && !run.isShown && !token.isCancellationRequested) {
+        run.isShown = true;
+        finish = this.#begin(node, number, target);
+        this.#show(run);
+      }
+      return ok;
+    } finally {
+      status?.dispose();
+      finish?.(ok);
+    }
+  }
+
+  /** Clears a cell's outputs for a run, and returns a function that ends it. */
+  #begin({ cell, ...node }: Node, number: number, target: vscode.NotebookCell): (ok: boolean | undefined) => void {
+    const execution = this.#executions.get(cell) ?? this.controller.createNotebookCellExecution(cell);
+    if (cell !== target) {
+      this.#executions.set(cell, execution);
+      if (this.#waiting.includes(cell)) this.#waiting.splice(this.#waiting.indexOf(cell), 1);
+      execution.start(Date.now());
+    }
+    execution.executionOrder = number;
+    void execution.clearOutput();
+    this.session.dependencies.recordOutput(node);
+    return (ok) => {
+      if (cell === target) return;
+      this.#executions.delete(cell);
+      execution.end(ok, Date.now());
+    };
+  }
+
+  #blame(failed: Node, target: vscode.NotebookCell, token: vscode.CancellationToken): false | undefined {
+    if (token.isCancellationRequested) return undefined;
+    const message = `This cell needs one above it, which failed. That cell starts with: ${failed.code.split("\n")[0]}`;
+    void this.#executions.get(target)!.replaceOutput(errorOutput("DependencyError", message));
+    return false;
+  }
+
+  #receive(messages: OutputMessage[]): void {
+    const changed = new Set<Run>();
+    for (const message of messages) {
+      const { displayId, isUpdate } = message;
+      const run = [...this.#runs.values()].find(({ number, outputs }) => isUpdate ? outputs.has(displayId!) : number === message.run);
+      run?.outputs.add(message);
+      if (run) changed.add(run);
+    }
+    for (const run of changed) this.#show(run);
+  }
+
+  // Outputs can change only during an execution, so one from a cell that has ended gets an execution of its own.
+  #show(run: Run): void {
+    if (!run.isShown || run.cell.index < 0 || this.#waiting.includes(run.cell)) return;
+    const current = this.#executions.get(run.cell);
+    if (current) return run.outputs.show(current);
+    const { executionOrder, success, timing } = run.cell.executionSummary ?? {};
+    const late = this.controller.createNotebookCellExecution(run.cell);
+    late.executionOrder = executionOrder;
+    late.start(timing?.startTime);
+    run.outputs.show(late);
+    late.end(success, timing?.endTime);
+  }
+}
+
+/** Asks which of the cells that haven't run should run first. Returns undefined to run nothing at all. */
+async function chooseFrom(missing: Node[]): Promise<Node[] | undefined> {
+  const setup = missing.filter(({ code }) => ONLY_IMPORTS.test(code));
+  const count = missing.length - setup.length;
+  if (count === 0) return setup;
+  const [all, none] = ["Run Them First", "Run Only This Cell"];
+  const message = `This cell may need ${count} ${count === 1 ? "cell" : "cells"} above it that ${count === 1 ? "hasn't" : "haven't"} run.`;
+  const choice = await vscode.window.showInformationMessage(message, { modal: true }, all, none);
+  return choice === all ? missing : choice === none ? setup : undefined;
+}

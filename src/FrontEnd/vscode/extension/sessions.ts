@@ -1,0 +1,115 @@
+// Each open notebook's engine, which starts only when the reader runs, edits or points at code.
+import { homedir } from "node:os";
+import { dirname } from "node:path";
+import * as vscode from "vscode";
+import type { StackEntry } from "../../shared/stack";
+import { isOurs, textOf } from "./cells";
+import { Dependencies, type Node, type Remembered } from "./dependencies";
+import { Engine, type EngineOptions } from "./engine";
+import type { OutputMessage } from "./outputs";
+import { courseOf, programsOf } from "./workspace";
+
+export class Session {
+  onOutputs: (outputs: OutputMessage[]) => void = () => {};
+  #engine: Engine | undefined;
+  #stack: StackEntry[] = [];
+
+  constructor(
+    readonly notebook: vscode.NotebookDocument,
+    readonly dependencies: Dependencies,
+    private readonly options: Omit<EngineOptions, "onOutputs">,
+    readonly announceChange: () => void,
+  ) {}
+
+  /** Starts an engine if there is none, or the last one has ended. */
+  get engine(): Engine {
+    if (this.#engine && !this.#engine.ended) return this.#engine;
+    this.#stack = [];
+    return this.#engine = new Engine({ ...this.options, onOutputs: (outputs) => this.onOutputs(outputs) });
+  }
+
+  /** Mirrors the cells that the engine has run. */
+  get stack(): StackEntry[] {
+    return this.#engine?.ended ? [] : this.#stack;
+  }
+
+  async analyze(): Promise<Node[]> {
+    const { engine } = this;
+    const graph = await this.dependencies.analyze((code) => engine.query("analyze", { code }));
+    this.announceChange();
+    return graph;
+  }
+
+  stop(): void {
+    this.#engine?.stop();
+  }
+}
+
+export class Sessions implements vscode.Disposable {
+  readonly #changed = new vscode.EventEmitter<void>();
+  /** Something happened that can make an output stale or current. */
+  readonly onDidChange = this.#changed.event;
+  readonly #sessions = new Map<vscode.NotebookDocument, Session>();
+  readonly #listeners: vscode.Disposable;
+
+  constructor(private readonly context: vscode.ExtensionContext) {
+    this.#listeners = vscode.Disposable.from(
+      vscode.workspace.onDidCloseNotebookDocument((notebook) => this.close(notebook)),
+      vscode.workspace.onDidSaveNotebookDocument((notebook) => {
+        const session = this.find(notebook);
+        if (session) void context.workspaceState.update(storageKey(notebook), session.dependencies.remember());
+      }),
+      // VS Code keeps a document open for minutes after its last tab has closed.
+      vscode.window.tabGroups.onDidChangeTabs(({ closed }) => {
+        if (closed.length === 0) return;
+        for (const session of this.#sessions.values()) if (!hasTab(session.notebook)) session.stop();
+      }),
+    );
+  }
+
+  /** Returns undefined unless the notebook has our kernel selected. */
+  find(notebook: vscode.NotebookDocument | undefined): Session | undefined {
+    return notebook && this.#sessions.get(notebook);
+  }
+
+  open(notebook: vscode.NotebookDocument): Session {
+    const session = this.find(notebook) ?? this.#create(notebook);
+    this.#sessions.set(notebook, session);
+    this.#changed.fire();
+    return session;
+  }
+
+  close(notebook: vscode.NotebookDocument): void {
+    this.find(notebook)?.stop();
+    this.#sessions.delete(notebook);
+    this.#changed.fire();
+  }
+
+  dispose(): void {
+    this.#listeners.dispose();
+    for (const session of this.#sessions.values()) session.stop();
+  }
+
+  #create(notebook: vscode.NotebookDocument): Session {
+    const { context } = this;
+    const title = isOurs(notebook) && notebook.cellCount > 0 ? textOf(notebook.cellAt(0)).split("\n")[0]! : "";
+    const { notebooks } = courseOf(context);
+    const remembered = context.workspaceState.get<Remembered>(storageKey(notebook));
+    const dependencies = new Dependencies(notebook, Object.hasOwn(notebooks, title) ? notebooks[title]! : [], remembered);
+    return new Session(notebook, dependencies, {
+      dotnet: programsOf(context).dotnet,
+      kernel: context.asAbsolutePath("engine/Fundamentals.Kernel.dll"),
+      folder: notebook.isUntitled ? vscode.workspace.workspaceFolders?.[0]?.uri.fsPath ?? homedir() : dirname(notebook.uri.fsPath),
+      cache: context.globalStorageUri.fsPath,
+      readLine: async (prompt, password, token) =>
+        await vscode.window.showInputBox({ prompt: prompt || "The cell asks for input", password, ignoreFocusOut: true }, token) ?? null,
+    }, () => this.#changed.fire());
+  }
+}
+
+const storageKey = (notebook: vscode.NotebookDocument): string => `cells ${notebook.uri.toString()}`;
+
+function hasTab(notebook: vscode.NotebookDocument): boolean {
+  return vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs).some(({ input }) =>
+    input instanceof vscode.TabInputNotebook && input.uri.toString() === notebook.uri.toString());
+}

@@ -1,0 +1,102 @@
+// Tells the Markdown renderer about each cell's prediction, question or exercise, and saves the reader's answers.
+import * as vscode from "vscode";
+import { toSaved } from "../../shared/verdict";
+import type { TextRequest, TextState } from "../contract";
+import { type CellAnswer, readAnswers, saveAnswer } from "./answers";
+import { headingsOf, isCode, isOurs, keyOf, markersOf, rangeOf, textOf } from "./cells";
+import { openAt } from "./opening";
+import { courseOf } from "./workspace";
+
+const PREDICT = /^\*\*Predict\.\*\*/m;
+const warned = new Set<string>();
+
+export function answerTextCells(context: vscode.ExtensionContext): vscode.Disposable {
+  const channel = vscode.notebooks.createRendererMessaging("fundamentals.text");
+  return channel.onDidReceiveMessage(async ({ editor, message }) => {
+    const [{ notebook }, request] = [editor, message as TextRequest];
+    const cell = notebook.getCells().find(({ metadata }) => metadata.id === request.key);
+    if (!cell || !isOurs(notebook)) return;
+    const send = (to: vscode.NotebookCell, unsaved?: Record<string, CellAnswer>): void =>
+      void channel.postMessage(stateOf(to, { ...guarded(() => readAnswers(notebook.uri.fsPath)), ...unsaved }, context), editor);
+
+    switch (request.type) {
+      case "load": return send(cell);
+      case "link": return follow(notebook, request.href, request.text);
+      case "pick": return guarded(() => saveAnswer(notebook.uri.fsPath, request.key, { picks: { [request.revision]: request.picks } }));
+      case "guess": return predict(cell, request.guess, send);
+    }
+  });
+}
+
+async function predict(
+  cell: vscode.NotebookCell, picked: string | undefined, send: (to: vscode.NotebookCell, unsaved: Record<string, CellAnswer>) => void,
+): Promise<void> {
+  const { notebook } = cell;
+  const experiment = experimentAfter(cell);
+  const answer = experiment && markersOf(experiment).answer;
+  if (!experiment || !answer) return;
+  // A text field in a Markdown cell doesn't receive what is typed.
+  const placeHolder = answer.unit ? `a number, in ${answer.unit}` : "a number";
+  const typed = picked ?? await vscode.window.showInputBox({ prompt: answer.question, placeHolder, ignoreFocusOut: true });
+  if (!typed?.trim()) return;
+
+  const change = { guess: toSaved(typed.trim(), answer) };
+  guarded(() => saveAnswer(notebook.uri.fsPath, keyOf(experiment), change));
+  send(cell, { [keyOf(experiment)]: change });
+  await vscode.commands.executeCommand("notebook.cell.execute", { ranges: [rangeOf(experiment)], document: notebook.uri });
+  for (const below of notebook.getCells().filter((each) => !isCode(each) && experimentBefore(each) === experiment)) {
+    send(below, { [keyOf(experiment)]: change });
+  }
+}
+
+function stateOf(cell: vscode.NotebookCell, answers: Record<string, CellAnswer>, context: vscode.ExtensionContext): TextState {
+  const key = keyOf(cell);
+  const [next, previous] = [experimentAfter(cell), experimentBefore(cell)];
+  const state: TextState = { key, picks: answers[key]?.picks ?? {}, isRevealed: Boolean(previous && answers[keyOf(previous)]?.guess) };
+  if (next) {
+    const { answer, guesses = [] } = markersOf(next);
+    state.prediction = { answer: answer!, choices: guesses.map(String), saved: answers[keyOf(next)]?.guess };
+  }
+  const checks = Object.entries(courseOf(context).help);
+  for (const code of codeAfter(cell).filter((each) => markersOf(each).tags?.includes("exercise"))) {
+    const html = checks.find(([check]) => textOf(code).includes(check))?.[1];
+    if (html) state.help ??= { html, minutes: markersOf(code).minutes };
+  }
+  return state;
+}
+
+/** The code cells up to the next text. */
+function codeAfter({ notebook, index }: vscode.NotebookCell): vscode.NotebookCell[] {
+  const below = notebook.getCells().slice(index + 1);
+  const end = below.findIndex((cell) => !isCode(cell));
+  return end < 0 ? below : below.slice(0, end);
+}
+
+/** The cell whose output this text asks the reader to predict. */
+function experimentAfter(text: vscode.NotebookCell): vscode.NotebookCell | undefined {
+  return PREDICT.test(textOf(text)) ? codeAfter(text).find((cell) => markersOf(cell).answer) : undefined;
+}
+
+/** The predicted cell that this text explains. An explanation ends at the next heading or prediction. */
+function experimentBefore({ notebook, index }: vscode.NotebookCell): vscode.NotebookCell | undefined {
+  const nearest = notebook.getCells().slice(0, index)
+    .findLast((cell) => markersOf(cell).answer ?? (headingsOf(cell).length > 0 || (!isCode(cell) && PREDICT.test(textOf(cell)))));
+  return nearest && isCode(nearest) ? nearest : undefined;
+}
+
+function follow(notebook: vscode.NotebookDocument, href: string, text: string): Promise<void> {
+  const [path = "", anchor] = href.split("#").map(decodeURIComponent);
+  return openAt(vscode.Uri.joinPath(notebook.uri, "..", path), [anchor ?? text]);
+}
+
+/** Without its file the course still works, so the reader is told once. */
+function guarded<Result>(action: () => Result): Result | undefined {
+  try {
+    return action();
+  } catch (error) {
+    const message = `Your answers aren't being saved. ${(error as Error).message}`;
+    if (!warned.has(message)) void vscode.window.showWarningMessage(message);
+    warned.add(message);
+    return undefined;
+  }
+}

@@ -1,0 +1,40 @@
+// Finds the learner's copy of the course, and the files that the extension carries.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as vscode from "vscode";
+import type { Course, Programs } from "../contract";
+
+const EDITOR_FOLDER = join(".fundamentals", "editor");
+
+let course: Course | undefined;
+
+export const readJson = (path: string): unknown => JSON.parse(readFileSync(path, "utf8").replace(/^\uFEFF/, ""));
+
+export function courseOf(context: vscode.ExtensionContext): Course {
+  return course ??= readJson(context.asAbsolutePath("course.json")) as Course;
+}
+
+/** If .NET has moved since the package was written, this falls back to the PATH. */
+export function programsOf(context: vscode.ExtensionContext): Programs {
+  const programs = readJson(context.asAbsolutePath("programs.json")) as Programs;
+  return { ...programs, dotnet: existsSync(programs.dotnet) ? programs.dotnet : "dotnet" };
+}
+
+/** A codespace opens the repository, which has the workspace in my-course. */
+export function findWorkspace(): string | undefined {
+  return vscode.workspace.workspaceFolders
+    ?.flatMap(({ uri }) => [uri.fsPath, join(uri.fsPath, "my-course")])
+    .find((folder) => existsSync(join(folder, ".fundamentals", "workspace.json")));
+}
+
+/** Offers to install the workspace's own package, if that isn't the one that is running. */
+export async function checkVersion(context: vscode.ExtensionContext): Promise<void> {
+  const folder = join(findWorkspace() ?? context.extensionPath, EDITOR_FOLDER);
+  const { version } = context.extension.packageJSON as { version: string };
+  const versionFile = join(folder, "version.txt");
+  if (!existsSync(versionFile) || readFileSync(versionFile, "utf8") === version) return;
+  const message = "This workspace and the course's extension are from different versions, so cells and hints may not work.";
+  if (!await vscode.window.showWarningMessage(message, "Install the workspace's version")) return;
+  await vscode.commands.executeCommand("workbench.extensions.installExtension", vscode.Uri.file(join(folder, "course.vsix")));
+  await vscode.commands.executeCommand("workbench.action.reloadWindow");
+}

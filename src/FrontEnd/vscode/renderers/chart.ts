@@ -1,0 +1,53 @@
+// Draws Plotly figures without a network. The course's own go through the book's charts.js.
+import type { ActivationFunction } from "vscode-notebook-renderer";
+import { element } from "../../dom";
+import { plotlyFrom } from "../../page/charts/library";
+import { addPhoneCharts } from "../../page/charts/setup";
+import "../../page/stepper/main";
+import { isDark, loadStyles } from "./styles";
+
+interface Figure {
+  layout?: { meta?: { alt?: string } };
+}
+
+const urlOf = (name: string): string => new URL(name, import.meta.url).href;
+
+const load = (name: string): Promise<void> => new Promise((resolve, reject) => document.head.append(
+  element("script", { src: urlOf(name), onload: () => resolve(), onerror: () => reject(new Error(`${name} couldn't be loaded.`)) })));
+
+export const activate: ActivationFunction = async () => {
+  const plain = (html: string): string => new DOMParser().parseFromString(html, "text/html").body.textContent;
+  Object.assign(window, { book: { element, plain, isDark, report: console.error } });
+  window.plotlyFor = plotlyFrom(() => load("plotly.js"));
+  addPhoneCharts();
+  const darkColors = await (await fetch(urlOf("dark-colors.json"))).text();
+  document.head.append(element("script", { type: "application/json", id: "dark-colors" }, darkColors));
+  await Promise.all([loadStyles(), load("plotly-subset.js"), load("charts.js")]);
+  announceThemeChanges();
+
+  return {
+    async renderOutputItem(item, place) {
+      const figure = item.json() as Figure;
+      const alt = figure.layout?.meta?.alt;
+      const plot = element("div", { className: "plot", role: "img", ariaLabel: alt ?? "Chart" });
+      if (alt === undefined) {
+        // VS Code sends us every notebook's figures, and other people's keep their own look.
+        place.replaceChildren(plot);
+        const plotly = await window.plotlyFor(figure as never) as { newPlot(place: Element, figure: Figure): Promise<unknown> };
+        return void await plotly.newPlot(plot, figure);
+      }
+      place.replaceChildren(element("figure", { className: "chart", id: `chart-${item.id}` },
+        element("div", { className: "frame" }, plot), element("script", { type: "application/json" }, item.text())));
+      await window.drawCharts!(place);
+    },
+  };
+};
+
+function announceThemeChanges(): void {
+  let wasDark = isDark();
+  new MutationObserver(() => {
+    if (wasDark === isDark()) return;
+    wasDark = isDark();
+    window.dispatchEvent(new Event("themechange"));
+  }).observe(document.body, { attributeFilter: ["class"] });
+}

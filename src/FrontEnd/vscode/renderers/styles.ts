@@ -1,0 +1,45 @@
+// Takes the book's own rules for the parts that the editor shows too.
+const CLASSES = [
+  "question", "option", "feedback", "interactive", "clear-answer", "prediction", "guess-verdict", "prompt", "predict",
+  "change", "exercise-help", "help-buttons", "chart", "frame", "slider", "choices", "chosen", "story",
+];
+const SHARED = new RegExp(`^(:is\\()?\\.(${CLASSES.join("|")})\\b`);
+
+const OWN = `
+  course-text { display: block; }
+  course-text :is(button, .feedback, .prediction, .prompt), .chart button { box-sizing: border-box; }
+  course-text button { font: inherit; color: inherit; cursor: pointer; }
+  course-text .editor-only, course-text .if-edited { display: none; }
+  course-text.question { margin: 0; }
+  .question .options, .prediction, .exercise-help, .prompt { max-width: 52rem; }
+  .prediction { margin: 0.5rem 0; padding-block: 0.6rem; }
+  .prediction .help-buttons { flex-wrap: wrap; margin-top: 0.4rem; font-size: inherit; }
+  .help-buttons .estimate { margin-left: 0; }
+  .solution pre { padding: 0.6rem; overflow-x: auto; background: var(--raised); }
+  .solution code { padding: 0; color: var(--text); background: none; }
+  .chart { max-width: 900px; margin: 0; color: var(--text); }`;
+
+export const isDark = (): boolean =>
+  document.body.matches(".vscode-dark, .vscode-high-contrast:not(.vscode-high-contrast-light)");
+
+export async function loadStyles(): Promise<CSSStyleSheet> {
+  const book = new CSSStyleSheet();
+  await book.replace(await (await fetch(new URL("book.css", import.meta.url))).text());
+  const colors = (book.cssRules[0] as CSSStyleRule).style;
+  const variables = [...colors].filter((name) => name.startsWith("--")).map((name) => `${name}: ${colors.getPropertyValue(name)};`);
+  const styles = new CSSStyleSheet();
+  styles.replaceSync(`
+    course-text, failure-replay, .chart { ${variables.join(" ")} color-scheme: var(--course-scheme); }
+    body { --course-scheme: light; }
+    body:is(.vscode-dark, .vscode-high-contrast:not(.vscode-high-contrast-light)) { --course-scheme: dark; }
+    ${sharedRules(book.cssRules)} ${OWN}`);
+  document.adoptedStyleSheets = [...document.adoptedStyleSheets, styles];
+  return styles;
+}
+
+function sharedRules(rules: CSSRuleList): string {
+  return [...rules].map((rule) => {
+    if (rule instanceof CSSMediaRule) return `@media ${rule.conditionText} { ${sharedRules(rule.cssRules)} }`;
+    return rule instanceof CSSStyleRule && SHARED.test(rule.selectorText) ? rule.cssText : "";
+  }).join("\n");
+}

@@ -1,0 +1,114 @@
+// Makes the predictions, questions, hints and links in Markdown cells work, without changing the notebook.
+import type { ActivationFunction } from "vscode-notebook-renderer";
+import type { QuestionData } from "../../contract";
+import { button, element } from "../../dom";
+import "../../shared/debugger/main";
+import { addHelpButtons } from "../../shared/exercise-help";
+import { showGuess } from "../../shared/guess";
+import { hash } from "../../shared/hash";
+import { Question } from "../../shared/question";
+import type { TextRequest, TextState } from "../contract";
+import { loadStyles } from "./styles";
+
+interface MarkdownIt {
+  renderer: { render(tokens: unknown, options: unknown, env?: { outputItem?: { metadata?: { id?: string } } }): string };
+  utils: { escapeHtml(text: string): string };
+}
+
+const PROMPTS: Record<string, string> = { "Predict.": "prompt predict", "Change one thing.": "prompt change" };
+
+const connected = new Set<CourseText>();
+let send: (request: TextRequest) => void;
+let styles: Promise<CSSStyleSheet> | undefined;
+
+/** Wraps a Markdown cell. It stays as it is until the extension says that the notebook is one of the course's. */
+class CourseText extends HTMLElement {
+  #isSetUp = false;
+
+  get key(): string {
+    return this.dataset.key!;
+  }
+
+  connectedCallback(): void {
+    connected.add(this);
+    send({ type: "load", key: this.key });
+  }
+
+  disconnectedCallback(): void {
+    connected.delete(this);
+  }
+
+  update(state: TextState, sheet: CSSStyleSheet): void {
+    if (!this.#isSetUp) this.#setUp(state, sheet);
+    if (state.isRevealed) this.querySelector(":scope > details:first-child")?.setAttribute("open", "");
+    if (!state.prediction) return;
+    this.querySelector(".prediction")?.remove();
+    this.querySelector(".predict")?.after(this.#prediction(state.prediction));
+  }
+
+  #setUp({ picks, help }: TextState, sheet: CSSStyleSheet): void {
+    this.#isSetUp = true;
+    (this.getRootNode() as ShadowRoot).adoptedStyleSheets = [sheet];
+    for (const lead of this.querySelectorAll("p > strong:first-child")) {
+      if (Object.hasOwn(PROMPTS, lead.textContent)) lead.parentElement!.className = PROMPTS[lead.textContent]!;
+    }
+    if (help) {
+      this.insertAdjacentHTML("beforeend", help.html);
+      addHelpButtons(this.lastElementChild!, help.minutes);
+    }
+    if (this.key.startsWith("q-")) this.#addQuestion(picks);
+    this.addEventListener("click", (event) => this.#follow(event));
+    // A double click would open the cell's source, which has the answers. Enter still does.
+    if (help ?? this.querySelector(".predict, .options")) this.addEventListener("dblclick", (event) => event.stopPropagation());
+  }
+
+  #addQuestion(picks: TextState["picks"]): void {
+    const explanations = this.querySelector(":scope > details:last-of-type > ul");
+    const options = explanations?.parentElement!.previousElementSibling;
+    const right = [...explanations?.children ?? []].findIndex((item) => /^\s*. is right\./.test(item.textContent));
+    if (!explanations || right < 0 || options?.children.length !== explanations.children.length) return;
+    [this.className, options.className, explanations.className] = ["question", "options", "explanations"];
+    const revision = hash(`${right} ${options.textContent}`);
+    this.dataset.question = JSON.stringify({ key: this.key, right, revision } satisfies QuestionData);
+    let tried = picks[revision] ?? [];
+    const write = (next: number[]): void => send({ type: "pick", key: this.key, revision, picks: tried = next });
+    new Question(this, { read: () => tried, write }).render();
+  }
+
+  #prediction({ answer, choices, saved }: NonNullable<TextState["prediction"]>): HTMLElement {
+    if (saved) return Object.assign(showGuess(saved, answer, choices), { role: "status" });
+    const buttons = choices.length > 0
+      ? choices.map((guess) => button(guess, () => send({ type: "guess", key: this.key, guess })))
+      : [button("Enter a number", () => send({ type: "guess", key: this.key }))];
+    return element("div", { className: "prediction", role: "group", ariaLabel: "Your prediction" },
+      element("p", {}, answer.question ?? ""), element("div", { className: "help-buttons" }, ...buttons));
+  }
+
+  // VS Code would open another notebook at its top.
+  #follow(event: MouseEvent): void {
+    const link = (event.target as Element).closest("a");
+    const href = link?.getAttribute("href") ?? "";
+    if (!/^[^:]*\.ipynb(#|$)/.test(href)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    send({ type: "link", key: this.key, href, text: link!.textContent });
+  }
+}
+
+export const activate: ActivationFunction = async (context) => {
+  send = (request) => context.postMessage?.(request);
+  context.onDidReceiveMessage?.((state: TextState) => void (styles ??= loadStyles()).then((sheet) => {
+    for (const text of connected) if (text.key === state.key) text.update(state, sheet);
+  }));
+  customElements.define("course-text", CourseText);
+
+  const markdown = await context.getRenderer("vscode.markdown-it-renderer") as unknown as
+    { extendMarkdownIt(extend: (markdown: MarkdownIt) => void): void };
+  markdown.extendMarkdownIt(({ renderer, utils }) => {
+    const render = renderer.render.bind(renderer);
+    renderer.render = (tokens, options, env) => {
+      const [html, key] = [render(tokens, options, env), env?.outputItem?.metadata?.id];
+      return key ? `<course-text style="display: block" data-key="${utils.escapeHtml(key)}">${html}</course-text>` : html;
+    };
+  });
+};

@@ -1,0 +1,48 @@
+using System.CommandLine;
+using Fundamentals.Cli.Editor;
+using Fundamentals.Cli.Running;
+
+namespace Fundamentals.Cli.Commands;
+
+/// <summary>The verb <c>code</c>.</summary>
+internal static class CodeCommand
+{
+    private const string FirstChapter = "00-start-here.ipynb";
+
+    public static Command Create()
+    {
+        var directory = InitCommand.CreateDirectoryArgument();
+        var editor = new Option<string?>("--editor")
+        {
+            Description = "VS Code's command-line program. Default: code, code-insiders or codium.",
+            HelpName = "PROGRAM",
+        };
+        var command = new DescribedCommand("code", "Opens your own copy of the course in VS Code.")
+        {
+            Details = "It creates or upgrades your workspace, as init does, and installs the course's extension.",
+            Examples = ["code", "code ~/distributed-systems", "code --editor code-insiders"],
+        };
+        command.Add(directory);
+        command.Add(editor);
+        command.SetAction((arguments, cancellationToken) =>
+            OpenAsync(arguments.GetValue(directory), arguments.GetValue(editor), cancellationToken));
+        return command;
+    }
+
+    private static async Task<int> OpenAsync(string? folder, string? program, CancellationToken cancellationToken)
+    {
+        var editor = EditorProgram.Find(program);
+        var (workspace, _) = await InitCommand.WriteAsync(folder, cancellationToken);
+        if (editor is null)
+        {
+            Console.WriteLine($"\nVS Code's 'code' command wasn't found. {ExtensionPackage.ManualSteps(workspace)}");
+            return ExitCodes.Success;
+        }
+
+        Console.WriteLine("Installing the extension ...");
+        await editor.RunAsync(workspace, ["--install-extension", ExtensionPackage.Name, "--force"], cancellationToken);
+        await editor.RunAsync(workspace, [".", FirstChapter], cancellationToken);
+        Console.WriteLine("Opened chapter 00. If VS Code asks, trust the folder, or nothing can run.");
+        return ExitCodes.Success;
+    }
+}

@@ -1,0 +1,130 @@
+using System.Text;
+using Fundamentals.Book.Pages;
+using Fundamentals.Cli.Workspaces;
+using Fundamentals.Notebooks.Dependencies;
+using Fundamentals.Notebooks.Documents;
+using Markdig.Extensions.Tables;
+using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
+
+namespace Fundamentals.Cli.Editor;
+
+/// <summary>What the extension knows about the course. See <c>Course</c> in FrontEnd/vscode/contract.ts.</summary>
+/// <param name="Outline">The groups of the course view.</param>
+/// <param name="Help">Each exercise's hints and solution as HTML, by the start of its check.</param>
+/// <param name="Notebooks">Each notebook's published code, by the notebook's first line.</param>
+internal sealed record CourseOutline(
+    IReadOnlyList<CourseOutline.Entry> Outline,
+    IReadOnlyDictionary<string, string> Help,
+    IReadOnlyDictionary<string, CourseOutline.PublishedCell[]> Notebooks)
+{
+    /// <summary>Reads it from a workspace's files, whose links already point within the workspace.</summary>
+    public static CourseOutline Of(IReadOnlyList<WorkspaceFile> files)
+    {
+        var notebooks = files.Where(file => WorkspaceFile.IsNotebook(file.Name))
+            .ToDictionary(file => file.Name, file => NotebookDocument.Parse(Encoding.UTF8.GetString(file.Content), file.Name));
+        var chapters = In("").Select(EntryOf).ToList();
+        var tickets = files.Where(file => FolderOf(file.Name) == "shop/tickets")
+            .Select(file => new Entry(Headings(Encoding.UTF8.GetString(file.Content)).First(), file.Name));
+        return new(
+            [
+                Group("Routes", Routes(In("").SelectMany(Texts), chapters)),
+                Group("Chapters", chapters),
+                Group("Challenges", In("challenges").Select(EntryOf)),
+                Group("Labs", In("labs").Select(EntryOf)),
+                Group("The shop", tickets.Prepend(new("Getting started", "shop/README.md"))),
+            ],
+            In("").Concat(In("challenges")).SelectMany(chapter => HelpIn(chapter, notebooks)).DistinctBy(help => help.Check).ToDictionary(),
+            notebooks.Values.DistinctBy(FirstLine).ToDictionary(FirstLine, CodeOf));
+
+        IEnumerable<NotebookDocument> In(string folder) =>
+            notebooks.Where(notebook => FolderOf(notebook.Key) == folder).Select(notebook => notebook.Value);
+
+        Entry EntryOf(NotebookDocument notebook)
+        {
+            var headings = Texts(notebook).SelectMany(Headings).ToList();
+            var exercises =
+                from heading in headings
+                let title = ExerciseTitle.Parse(heading)
+                where title is not null
+                select new Entry(heading, notebook.Path, heading) { Exercise = title.Id };
+            var name = headings.FirstOrDefault() ?? notebook.Path;
+
+            // A chapter's subtitle would push its progress out of view.
+            var isChapter = FolderOf(notebook.Path) == "";
+            return new(isChapter ? $"{notebook.Path[..2]} {name.Split(':')[0]}" : name, notebook.Path) { Children = [.. exercises] };
+        }
+    }
+
+    private static Entry Group(string title, IEnumerable<Entry> children) => new(title) { Children = [.. children] };
+
+    private static string FolderOf(string name) => name[..Math.Max(0, name.LastIndexOf('/'))];
+
+    private static string FirstLine(NotebookDocument notebook) => notebook.Cells.FirstOrDefault()?.Source.Split('\n')[0] ?? "";
+
+    private static IEnumerable<string> Texts(NotebookDocument notebook) =>
+        notebook.Cells.Where(cell => cell.Kind == CellKind.Markdown).Select(cell => cell.Source);
+
+    private static IEnumerable<string> Headings(string markdown) =>
+        MarkdownHtml.Parse(markdown).OfType<HeadingBlock>().Select(heading => MarkdownHtml.PlainText(heading.Inline));
+
+    private static PublishedCell[] CodeOf(NotebookDocument notebook)
+    {
+        var mutations = MutationRecord.Read(notebook);
+        return [.. notebook.Cells.Where(cell => cell is { Kind: CellKind.Code, Id: not null })
+            .Select(cell => new PublishedCell(cell.Id!, cell.Source, mutations?[cell.Id!].ToList()))];
+    }
+
+    private static IEnumerable<Entry> Routes(IEnumerable<string> texts, List<Entry> chapters) =>
+        from route in FrontPageRoutes.RoutesIn(string.Join("\n\n", texts))
+        select Group(route.Title, Stops(MarkdownHtml.Parse(route.Text), chapters));
+
+    // A table lists sections. A paragraph lists chapters that lead to the shop, or else is about the whole course.
+    private static IEnumerable<Entry> Stops(MarkdownDocument route, List<Entry> chapters)
+    {
+        if (route.OfType<Table>().FirstOrDefault() is { } table)
+        {
+            return from row in table.OfType<TableRow>()
+                   from link in row.Descendants<LinkInline>().Take(1)
+                   let symptom = MarkdownHtml.PlainText(row.Descendants<ParagraphBlock>().First().Inline)
+                   select new Entry(symptom, link.Url, MarkdownHtml.PlainText(link));
+        }
+
+        var paths = route.Descendants<LinkInline>().Select(link => link.Url!).ToList();
+        var shop = paths.IndexOf("shop/README.md");
+        return shop < 0 ? chapters : paths[..(shop + 1)]
+            .Select(path => chapters.Find(chapter => chapter.Path == path) ?? new Entry("Fix the shop", path));
+    }
+
+    private static IEnumerable<(string Check, string Html)> HelpIn(
+        NotebookDocument chapter, Dictionary<string, NotebookDocument> notebooks)
+    {
+        var link = $"solutions/{Path.GetFileName(chapter.Path)}";
+        if (!notebooks.TryGetValue($"{FolderOf(chapter.Path)}/{link}".TrimStart('/'), out var solutions))
+            return [];
+        var found = (
+            from cell in chapter.Cells
+            let exercise = ChapterHelp.CheckedBy(cell)
+            where exercise is not null && cell.HasTag(ChapterHelp.ExerciseTag)
+            let solution = Solution.Find(solutions, other => ChapterHelp.CheckedBy(other) == exercise)
+            where solution is not null
+            select (Cell: cell, Help: new ExerciseHelp(exercise), Solution: solution)).ToList();
+        var code = StageSolutions.ToPaste(found.Select(each => (each.Solution.Code, each.Help.IsStage ? each.Cell.Source : null)));
+        return found.Zip(code, (each, shown) => (ChapterHelp.CheckIn(each.Cell), (each.Help with
+        {
+            Code = Html.Escape(shown),
+            Explanation = $"<p><a href=\"{Html.Escape($"{link}#{each.Solution.Anchor}")}\">Read the explanation</a></p>",
+        }).ToHtml()));
+    }
+
+    /// <summary>A row of the course view, which opens a file at a heading.</summary>
+    internal sealed record Entry(string Title, string? Path = null, string? Heading = null)
+    {
+        public string? Exercise { get; init; }
+
+        public IReadOnlyList<Entry> Children { get; init; } = [];
+    }
+
+    /// <summary>A code cell, and the cells that it mutated in the published run if that was recorded.</summary>
+    internal sealed record PublishedCell(string Key, string Code, IReadOnlyList<string>? Mutates);
+}

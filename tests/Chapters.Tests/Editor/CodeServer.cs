@@ -1,0 +1,121 @@
+using System.Text.Json;
+using Chapters.Tests.Pages;
+using Fundamentals.Cli.Editor;
+using Fundamentals.Cli.Running;
+using Fundamentals.Cli.Workspaces;
+using Microsoft.Playwright;
+
+namespace Chapters.Tests.Editor;
+
+/// <summary>VS Code in a browser, with a new profile, our extension and a new workspace.</summary>
+internal sealed class CodeServer : IAsyncDisposable
+{
+    private const string Variable = "FUNDAMENTALS_CODE_SERVER";
+
+    // conda-forge's launcher splits arguments at spaces, so only the workspace can have an awkward name.
+    private readonly TemporaryFolder _folder = new();
+    private readonly string _program = Environment.GetEnvironmentVariable(Variable) ?? "";
+    private readonly int _port = Ports.Free();
+    private ProgramRun? _server;
+    private IPlaywright? _playwright;
+    private IBrowser? _browser;
+
+    public CodeServer()
+    {
+        Assert.SkipUnless(
+            OperatingSystem.IsLinux() && File.Exists(_program),
+            $"Set {Variable} to the path of code-server, which conda-forge has. The scripts in .ci install it.");
+        Chromium.Require();
+    }
+
+    public string Workspace => _folder["Zoë O'Brien & co"];
+
+    /// <summary>Gets the IDs of the processes that run this profile's copy of the engine.</summary>
+    public IReadOnlyList<int> Engines =>
+    [
+        .. Directory.GetDirectories("/proc").Select(Path.GetFileName).Where(name => name!.All(char.IsAsciiDigit))
+            .Select(int.Parse!).Where(id => CommandOf(id) is var command
+                && command.Contains("--editor") && command.Contains(_folder["extensions"])),
+    ];
+
+    private string[] Profile => ["--user-data-dir", _folder["data"], "--extensions-dir", _folder["extensions"]];
+
+    private (string, string)[] Variables =>
+    [
+        ("PATH", $"{Path.GetDirectoryName(_program)}:{Environment.GetEnvironmentVariable("PATH")}"),
+        ("XDG_CONFIG_HOME", _folder["config"]),
+        ("XDG_DATA_HOME", _folder["share"]),
+        ("EXTENSIONS_GALLERY", "{}"),
+    ];
+
+    /// <summary>Does what <c>code</c> does, without its builds.</summary>
+    public async Task InstallAsync()
+    {
+        var course = new Repository(Book.Root);
+        var files = WorkspaceContents.Of(course);
+        new Workspace(Workspace).Update([.. files, .. ExtensionPackage.Of(course, files)], [], CancellationToken.None);
+        using var run = new ProgramRun(_program, [.. Profile, "--install-extension", ExtensionPackage.Name], Workspace, Variables);
+        var (exitCode, output, error) = await run.EndAsync();
+        Assert.True(exitCode == 0, output + error);
+    }
+
+    /// <summary>Writes a <c>code</c> command that installs into this profile, and prints what else it's asked to do.</summary>
+    public string WriteCodeCommand()
+    {
+        static string Quote(string text) => $"'{text.Replace("'", @"'\''")}'";
+        var variables = string.Join(' ', Variables.Select(variable => $"{variable.Item1}={Quote(variable.Item2)}"));
+        var script = _folder.Write("bin/code", $"""
+            #!/bin/sh
+            [ "$1" = --install-extension ] || exec echo "code $*"
+            {variables} exec {string.Join(' ', Profile.Prepend(_program).Select(Quote))} "$@"
+            """);
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(script, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        return script;
+    }
+
+    /// <summary>Opens the workspace and a notebook in it at once, as the command does. The folder isn't trusted yet.</summary>
+    public async Task<EditorWindow> OpenAsync(string notebook)
+    {
+        string[] options =
+        [
+            "--bind-addr", $"127.0.0.1:{_port}", "--auth", "none", "--disable-telemetry", "--disable-update-check",
+            "--session-socket", Path.Combine(Path.GetTempPath(), $"code-server-{_port}.sock"),
+        ];
+        // The flag alone doesn't stop the built-in extensions from trying to send telemetry.
+        _folder.Write("data/User/settings.json", """{ "telemetry.telemetryLevel": "off", "chat.disableAIFeatures": true }""");
+        _server = new ProgramRun(_program, [.. Profile, .. options], _folder.Path, Variables);
+        _playwright = await Playwright.CreateAsync();
+        _browser = await OfflineBrowser.LaunchAsync(_playwright);
+        await _server.SaysAsync("HTTP server listening");
+
+        var page = await _browser.NewPageAsync(new() { ViewportSize = new() { Width = 1360, Height = 900 } });
+        page.SetDefaultTimeout((float)Patience.Limit.TotalMilliseconds);
+        var path = string.Join('/', Path.Combine(Workspace, notebook).Split('/').Select(Uri.EscapeDataString));
+        var payload = JsonSerializer.Serialize<string[][]>([["openFile", $"vscode-remote://127.0.0.1:{_port}{path}"]]);
+        await page.GotoAsync(
+            $"http://127.0.0.1:{_port}/?folder={Uri.EscapeDataString(Workspace)}&payload={Uri.EscapeDataString(payload)}");
+        return new EditorWindow(page, Workspace);
+    }
+
+    public async ValueTask DisposeAsync()
+    {
+        if (_browser is not null)
+            await _browser.DisposeAsync();
+        _playwright?.Dispose();
+        _server?.Dispose();
+        _folder.Dispose();
+    }
+
+    private static string CommandOf(int process)
+    {
+        try
+        {
+            return File.ReadAllText($"/proc/{process}/cmdline");
+        }
+        catch (IOException)
+        {
+            return "";
+        }
+    }
+}

@@ -1,0 +1,105 @@
+using System.Text.RegularExpressions;
+using Fundamentals.Notebooks.Documents;
+using Microsoft.Playwright;
+
+namespace Chapters.Tests.Editor;
+
+/// <summary>What a learner does in a VS Code window. It saves files by itself, so tests read results from them.</summary>
+internal sealed class EditorWindow(IPage page, string workspace)
+{
+    public IPage Page => page;
+
+    /// <summary>Gets the frame with the visible notebook's Markdown cells and outputs.</summary>
+    public IFrameLocator Text => page.Locator("iframe.webview:visible").Last.ContentFrame.FrameLocator("#active-frame");
+
+    public ILocator Button(string name) => page.GetByRole(AriaRole.Button, new() { Name = name });
+
+    public ILocator Row(string name) => page.GetByRole(AriaRole.Treeitem, new() { Name = name });
+
+    /// <summary>Finds a line of code. The editor shows spaces as non-breaking ones.</summary>
+    public ILocator Line(string code) => page.Locator(".view-line", new()
+    {
+        HasTextRegex = new(Regex.Escape(code).Replace(@"\ ", @"\s"), RegexOptions.None, TimeSpan.FromSeconds(1)),
+    }).First;
+
+    public async Task TrustAsync()
+    {
+        await Button("I trust the authors").ClickAsync();
+        await WaitForKernelAsync();
+    }
+
+    public Task WaitForKernelAsync() => page.Locator(".kernel-label:visible", new() { HasText = "C# (Course)" }).WaitForAsync();
+
+    public async Task CommandAsync(string name)
+    {
+        await page.Keyboard.PressAsync("F1");
+        await page.Locator(".quick-input-widget input").FillAsync($">{name}");
+        await page.Locator(".quick-input-list .monaco-list-row", new() { HasText = name }).First.ClickAsync();
+    }
+
+    public async Task AnswerAsync(string prompt, string text)
+    {
+        await page.Locator(".quick-input-widget", new() { HasText = prompt }).Locator("input").FillAsync(text);
+        await page.Keyboard.PressAsync("Enter");
+    }
+
+    /// <summary>Turns the mouse wheel until something is in view, because the editor renders only what is near.</summary>
+    /// <param name="target">What to look for.</param>
+    /// <param name="direction">1 to look below, or -1 to look above.</param>
+    public async Task<ILocator> ScrollToAsync(ILocator target, int direction = 1)
+    {
+        await UntilAsync(async () =>
+        {
+            var box = await target.IsVisibleAsync() ? await target.BoundingBoxAsync() : null;
+            if (box is { Y: > 150 and < 700 })
+                return true;
+            await page.Mouse.MoveAsync(375, 500);
+            for (var turn = 0; turn < 6; turn++)
+                await page.Mouse.WheelAsync(0, 120 * (box is { Y: > -3000 } ? Math.Sign(box.Y - 400) : direction));
+            return false;
+        });
+        return target;
+    }
+
+    /// <summary>Replaces the code of the cell that has a line, and runs it.</summary>
+    public async Task RunInsteadAsync(ILocator line, string code)
+    {
+        await line.ClickAsync();
+        await page.Keyboard.PressAsync("Control+a");
+        await page.Keyboard.InsertTextAsync(code);
+        await page.Keyboard.PressAsync("Control+Enter");
+    }
+
+    /// <summary>Waits until the saved notebook satisfies a condition, and returns it.</summary>
+    public async Task<NotebookDocument> SavedAsync(string name, Func<NotebookDocument, bool> condition)
+    {
+        NotebookDocument? notebook = null;
+        await UntilAsync(() =>
+        {
+            try
+            {
+                return Task.FromResult(condition(notebook = NotebookDocument.Load(Path.Combine(workspace, name))));
+            }
+            catch (NotebookFormatException)
+            {
+                // The editor is still writing it.
+                return Task.FromResult(false);
+            }
+        });
+        return notebook!;
+    }
+
+    public Task UntilAsync(Func<bool> condition) => UntilAsync(() => Task.FromResult(condition()));
+
+    private async Task UntilAsync(Func<Task<bool>> condition)
+    {
+        using var patience = new CancellationTokenSource(Patience.Limit);
+        using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(250));
+        while (!await condition())
+        {
+            if (patience.IsCancellationRequested)
+                throw new TimeoutException($"The editor shows: {await page.Locator(".monaco-workbench").InnerTextAsync()}");
+            await poll.WaitForNextTickAsync();
+        }
+    }
+}

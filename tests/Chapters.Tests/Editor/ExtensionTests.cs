@@ -1,0 +1,223 @@
+using System.Diagnostics;
+using System.IO.Compression;
+using System.Text.Json.Nodes;
+using Fundamentals.Notebooks.Display;
+using Fundamentals.Notebooks.Documents;
+using Microsoft.Playwright;
+
+namespace Chapters.Tests.Editor;
+
+/// <summary>The course in a real VS Code.</summary>
+public sealed class ExtensionTests
+{
+    private const string FirstChapter = "00-start-here.ipynb", Cap = "02-cap.ipynb";
+
+    private static readonly LocatorWaitForOptions Attached = new() { State = WaitForSelectorState.Attached };
+
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public async Task FirstChapter_InANewProfile_RunsAfterOneClickAndLeavesNoProcess()
+    {
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        var original = await File.ReadAllBytesAsync(Path.Combine(server.Workspace, FirstChapter), TestContext.Current.CancellationToken);
+        var window = await server.OpenAsync(FirstChapter);
+
+        await window.TrustAsync();
+        await window.ScrollToAsync(window.Page.Locator(".input-collapse-container:visible").First);
+        var prediction = await window.ScrollToAsync(window.Text.Locator(".prediction").First);
+        Assert.Empty(server.Engines);
+        Assert.Equal(original, File.ReadAllBytes(Path.Combine(server.Workspace, FirstChapter)));
+        await prediction.GetByRole(AriaRole.Button, new() { Name = "1 book" }).ClickAsync();
+
+        await prediction.GetByText("Correct.").WaitForAsync();
+        var saved = await window.SavedAsync(FirstChapter, notebook => TextOf(notebook, "first-failure") != "");
+        Assert.Equal(TextOf(NotebookDocument.Load(Book.PathOf(FirstChapter)), "first-failure"), TextOf(saved, "first-failure"));
+        Assert.Contains("1 book", File.ReadAllText(Path.Combine(server.Workspace, ".answers.json")));
+        Assert.Single(server.Engines);
+        await window.CommandAsync("View: Close All Editors");
+        await window.UntilAsync(() => server.Engines is []);
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Chapter_AfterTheCodeCommand_WorksAsInTheBook()
+    {
+        await using var server = new CodeServer();
+        var said = await RunToolAsync(Book.Root, "code", server.Workspace, "--editor", server.WriteCodeCommand());
+        Assert.Contains($"code . {FirstChapter}", said);
+        var window = await server.OpenAsync(Cap);
+        await window.TrustAsync();
+
+        await PredictANumberAsync(window);
+        await SolveAnExerciseAsync(window);
+        await AnswerAQuestionAndReloadAsync(window);
+        await window.CommandAsync("Notebook: Run All");
+        await window.SavedAsync(Cap, notebook => notebook.Cells.All(cell => cell.Kind != CellKind.Code || cell.ExecutionCount > 0));
+        await RunToolAsync(server.Workspace, "verify", Cap);
+        await EditTheFirstChapterAsync(window);
+
+        await window.CommandAsync("Course: Export My Work");
+        await window.Page.GetByText("Your work is in").First.WaitForAsync();
+        await using var archive = await ZipFile.OpenReadAsync(Path.Combine(server.Workspace, "my-course.zip"), TestContext.Current.CancellationToken);
+        var names = archive.Entries.Select(entry => entry.FullName["my-course/".Length..]).ToHashSet();
+        Assert.Subset(names, new HashSet<string> { Cap, ".answers.json", ".progress.json", ".fundamentals/workspace.json" });
+        Assert.DoesNotContain(names, name => name.EndsWith(".dll", StringComparison.Ordinal));
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task ChallengeLabAndOwnNotebook_EachRunTheirOwnWay()
+    {
+        const string lab = "labs/4-a-standby-that-lags.ipynb", own = "own.ipynb";
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        var notebook = NotebookDocument.Parse(NotebookText.Of(NotebookText.Code("// Replace me.")), own)
+            .WithMetadata("kernelspec", new JsonObject { ["name"] = ".net-csharp", ["language"] = "C#", ["display_name"] = "C#" });
+        File.WriteAllText(Path.Combine(server.Workspace, own), notebook.ToJson());
+        var window = await server.OpenAsync("challenges/1-unique-ids.ipynb");
+        await window.TrustAsync();
+
+        // Checking a stage runs the edited node first, and the report of its failure has a debugger.
+        await (await window.ScrollToAsync(window.Line("throw new NotSolvedException"))).ClickAsync();
+        await window.Page.Keyboard.PressAsync("Home");
+        await window.Page.Keyboard.InsertTextAsync("return 1; // ");
+        await (await window.ScrollToAsync(window.Line(".Check("))).ClickAsync();
+        await window.Page.Keyboard.PressAsync("Control+Enter");
+        await window.Text.Locator("failure-replay .controls").First.WaitForAsync(Attached);
+
+        await OpenFileAsync(window, lab);
+        await window.WaitForKernelAsync();
+        await RunALabAsync(window, lab);
+
+        await OpenFileAsync(window, own);
+        await window.Page.Locator(".kernel-label:visible").ClickAsync();
+        await window.Page.Locator(".quick-input-list .monaco-list-row", new() { HasText = "Distributed Systems Fundamentals" }).First.ClickAsync();
+        await window.WaitForKernelAsync();
+        await InterruptAnswerAndCrashAsync(window, server, own);
+    }
+
+    private static async Task PredictANumberAsync(EditorWindow window)
+    {
+        var prediction = await window.ScrollToAsync(window.Text.Locator(".prediction", new() { HasText = "percentage of the CP" }));
+        await prediction.GetByRole(AriaRole.Button).ClickAsync();
+        await window.AnswerAsync("percentage of the CP", "33");
+        await prediction.GetByText("Close enough.").WaitForAsync();
+
+        var saved = await window.SavedAsync(Cap, notebook => TextOf(notebook, "serve-run") != "");
+        Assert.Single(saved.Cells, cell => cell.Metadata.ContainsKey("answer") && !cell.Outputs.IsEmpty);
+        var label = await window.ScrollToAsync(window.Text.Locator(".chart[data-drawn]", new() { HasText = "cut off for 10 s" }).Locator(".xtick text").First);
+        var light = await label.GetAttributeAsync("style");
+        await window.CommandAsync("Preferences: Toggle between Light/Dark Themes");
+        await Assertions.Expect(label).Not.ToHaveAttributeAsync("style", light!, new() { Timeout = (float)Patience.Limit.TotalMilliseconds });
+    }
+
+    private static async Task SolveAnExerciseAsync(EditorWindow window)
+    {
+        var help = await window.ScrollToAsync(window.Text.Locator("course-text", new() { HasText = "Exercise 2.1" }).Locator(".exercise-help"));
+        await help.GetByRole(AriaRole.Button, new() { Name = "Hint" }).ClickAsync();
+        await help.GetByText("Hint 1 of 3").WaitForAsync();
+        await help.GetByRole(AriaRole.Button, new() { Name = "Show solution" }).ClickAsync();
+        var solution = await help.Locator(".solution pre").InnerTextAsync();
+
+        await window.RunInsteadAsync(await window.ScrollToAsync(window.Line("MajorityAvailability.Check")), solution);
+        await window.CommandAsync("Focus on Course View");
+        await window.Row("The CAP theorem, 1 of 3 solved").WaitForAsync();
+    }
+
+    private static async Task AnswerAQuestionAndReloadAsync(EditorWindow window)
+    {
+        var question = await window.ScrollToAsync(window.Text.Locator(".question", new() { HasText = "Question 1." }).Locator(".options"));
+        await question.Locator(".option").First.ClickAsync();
+        await question.Locator(".feedback").First.WaitForAsync();
+
+        await window.Page.ReloadAsync();
+        await window.WaitForKernelAsync();
+        await question.Locator(".option[aria-pressed=true]").WaitForAsync(Attached);
+        await window.Text.GetByText("Close enough.").WaitForAsync(Attached);
+        Assert.False(await window.Text.Locator("h3", new() { HasText = "Exercise 2.3" }).IsVisibleAsync());
+    }
+
+    private static async Task EditTheFirstChapterAsync(EditorWindow window)
+    {
+        var (page, keys) = (window.Page, window.Page.Keyboard);
+        await window.CommandAsync("Focus on Course View");
+        await window.Row("Start here, 0 of 3 solved").ClickAsync();
+        await (await window.ScrollToAsync(window.Line("Simulation BuildShop"))).ClickAsync();
+        await keys.PressAsync("Control+End");
+        await keys.TypeAsync("\nnew Simulation(1).");
+        await page.Locator(".suggest-widget .monaco-list-row", new() { HasText = "AddNode" }).First.WaitForAsync();
+        await keys.TypeAsync("RunFor(");
+        await page.Locator(".parameter-hints-widget.visible", new() { HasText = "Must not be negative" }).WaitForAsync();
+        await page.Locator(".squiggly-error").First.WaitForAsync(Attached);
+        await keys.TypeAsync("1.Seconds);");
+        await page.Locator(".view-line span", new() { HasText = "RunFor" }).Last.HoverAsync();
+        await page.Locator(".monaco-hover:not(.hidden)", new() { HasText = "virtual time" }).WaitForAsync();
+        await keys.InsertTextAsync("\nclass Clock : IStateMachine { public void Receive(INode node, Message message) => node.Note($\"{DateTime.Now}\"); }");
+        await page.Locator(".squiggly-warning").First.WaitForAsync(Attached);
+        await window.ScrollToAsync(page.Locator(".cell-status-item", new() { HasText = "Out of date" }).First);
+
+        await (await window.ScrollToAsync(window.Text.GetByRole(AriaRole.Link, new() { Name = "5. Overload and retries" }).First, -1)).ClickAsync();
+        await window.ScrollToAsync(window.Text.Locator("h2", new() { HasText = "5. Overload and retries" }), direction: 0);
+    }
+
+    private static async Task RunALabAsync(EditorWindow window, string lab)
+    {
+        var write = await window.ScrollToAsync(window.Line("Task WriteName"));
+        await write.ClickAsync();
+        await window.Page.Keyboard.PressAsync("Control+Enter");
+        await window.Button("Run Them First").ClickAsync();
+        var first = await window.SavedAsync(lab, notebook => TextOf(notebook, "calm-run") != "");
+        Assert.DoesNotContain(first.Cells.SelectMany(cell => cell.Outputs), output => output is ErrorOutput);
+
+        await (await window.ScrollToAsync(write)).ClickAsync();
+        await window.Page.Keyboard.PressAsync("Control+Enter");
+        var second = await window.SavedAsync(lab, notebook => CountOf(notebook, "calm-run") > CountOf(first, "calm-run"));
+        Assert.Equal(CountOf(first, "calm-run") + 1, CountOf(second, "calm-run"));
+    }
+
+    private static async Task InterruptAnswerAndCrashAsync(EditorWindow window, CodeServer server, string own)
+    {
+        var others = server.Engines;
+        var cell = window.Page.Locator(".view-line:visible").First;
+        await window.RunInsteadAsync(cell, """Console.WriteLine($"Hello, {Console.ReadLine()}"); while (true) { }""");
+        await window.AnswerAsync("asks for input", "Ann");
+        await window.Text.GetByText("Hello, Ann").WaitForAsync();
+        await window.Page.GetByLabel("Interrupt").First.ClickAsync();
+        await window.Text.GetByText("Interrupted").First.WaitForAsync();
+
+        using (var engine = Process.GetProcessById(Assert.Single(server.Engines.Except(others))))
+        {
+            await window.RunInsteadAsync(cell, """Console.WriteLine("Spinning"); while (true) { }""");
+            await window.Text.GetByText("Spinning").WaitForAsync();
+            engine.Kill();
+        }
+
+        await window.Text.GetByText("Your edits are safe").WaitForAsync();
+        await window.RunInsteadAsync(cell, """var shown = display("old"); shown.Update("new"); 6 * 7""");
+        await window.SavedAsync(own, notebook => TextOf(notebook.Cells[0]) == "new 42");
+    }
+
+    private static async Task OpenFileAsync(EditorWindow window, string name)
+    {
+        await window.CommandAsync("Go to File...");
+        await window.Page.Locator(".quick-input-widget input").FillAsync(name);
+        await window.Page.Locator(".quick-input-list .monaco-list-row", new() { HasText = Path.GetFileName(name) }).First.ClickAsync();
+        await window.Page.Locator(".tab.active", new() { HasText = Path.GetFileName(name) }).WaitForAsync();
+    }
+
+    private static async Task<string> RunToolAsync(string folder, params string[] arguments)
+    {
+        using var run = new ProgramRun("dotnet", [Path.Combine(AppContext.BaseDirectory, "Fundamentals.Cli.dll"), .. arguments], folder);
+        var (exitCode, output, error) = await run.EndAsync();
+        Assert.True(exitCode == 0, output + error);
+        return output;
+    }
+
+    private static int? CountOf(NotebookDocument notebook, string id) => notebook.Cells.Single(cell => cell.Id == id).ExecutionCount;
+
+    private static string TextOf(NotebookDocument notebook, string id) => TextOf(notebook.Cells.Single(cell => cell.Id == id));
+
+    private static string TextOf(Cell cell) => string.Join(' ', cell.Outputs.Select(output =>
+        (output as ResultOutput)?.Data.Text ?? (output as DisplayOutput)?.Data.Text ?? $"{output}"));
+}
