@@ -41,7 +41,10 @@ public sealed class NotebookTests
         Assert.Equal(cells.Length, cells.Select(cell => cell.Id).Where(id => id is not null).Distinct(StringComparer.Ordinal).Count());
         Assert.All(
             cells.Where(cell => cell.Kind == CellKind.Code),
-            cell => Assert.InRange(cell.Source.Split('\n').Length, 1, HoldsANode(cell) ? MaxLinesOfANode : MaxLinesOfACell));
+            cell => Assert.InRange(LinesOf(cell), 1, HoldsANode(cell) ? MaxLinesOfANode : MaxLinesOfACell));
+
+        // A folded cell's first line is its title.
+        static int LinesOf(Cell cell) => cell.Source.Split('\n').Length - (cell.HasTag("hide-input") ? 1 : 0);
 
         bool HoldsANode(Cell cell) => notebook.StartsWith("challenges/", StringComparison.Ordinal)
             && (cell.HasTag("node") || cell.Source.Contains("class ", StringComparison.Ordinal));

@@ -17,6 +17,14 @@ public sealed class ScaffoldingTests
         where cell.HasTag(CodeCell.HideInputTag) != IsSourceHidden(cell)
         select cell.Id);
 
+    // VS Code shows a folded cell's first line.
+    [Theory]
+    [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
+    public void FoldedCells_StartWithAComment(string notebook) => Assert.Empty(
+        from cell in NotebookDocument.Load(Book.PathOf(notebook)).Cells
+        where IsSourceHidden(cell) && !cell.Source.StartsWith("// ", StringComparison.Ordinal)
+        select cell.Id);
+
     [Fact]
     public void Workspace_KeepsTheMetadata()
     {
