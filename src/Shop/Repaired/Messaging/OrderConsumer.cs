@@ -16,7 +16,7 @@ public sealed class OrderConsumer(IServiceProvider root)
 
         // Continue the publisher's trace. Without isRemote, an unsampled trace would end here.
         var header = message.GetHeader("traceparent");
-        ActivityContext.TryParse(header, traceState: null, isRemote: true, out var parent);
+        _ = ActivityContext.TryParse(header, traceState: null, isRemote: true, out var parent);
         using var activity =
             Telemetry.Source.StartActivity("process order", ActivityKind.Consumer, parent);
         try
