@@ -182,7 +182,7 @@ public sealed class CellEditorTests
         var overload = Ask(_editor.Signatures, [], "new List<int>().AddRange(§")!.Overloads[0];
 
         Assert.EndsWith("to the end of the List.", overload.Summary);
-        Assert.Contains("cannot be null", overload.Parameter!.Summary);
+        Assert.Contains("whose elements should be added", overload.Parameter!.Summary);
     }
 
     [Fact]
