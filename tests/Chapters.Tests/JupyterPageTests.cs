@@ -13,6 +13,7 @@ public sealed class JupyterPageTests(NewContainer container)
     private const int CellsToTheSecondChart = 10;
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Run_FirstCellsWithoutANetwork_DrawsTheirChartsAndSavesNoLibrary()
     {
         var python = await Jupyter.RequirePythonAsync("notebook");

@@ -1,7 +1,7 @@
 namespace Incidents;
 
 /// <summary>A customer was charged twice.</summary>
-public sealed class Ticket01
+public sealed partial class Ticket01
 {
     [Fact]
     public Task A_lost_response_charges_the_card_once() => Scenario.ForEach(

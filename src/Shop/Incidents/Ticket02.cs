@@ -1,7 +1,7 @@
 namespace Incidents;
 
 /// <summary>"Declined", but the money is gone.</summary>
-public sealed class Ticket02
+public sealed partial class Ticket02
 {
     private static readonly Fault[] Faults =
     [

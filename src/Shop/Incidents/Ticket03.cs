@@ -1,7 +1,7 @@
 namespace Incidents;
 
 /// <summary>We sold books that we don't have.</summary>
-public sealed class Ticket03
+public sealed partial class Ticket03
 {
     [Fact]
     public Task Three_customers_cannot_buy_two_copies() => Race(copies: 2, annsCard: "visa");

@@ -1,7 +1,7 @@
 namespace Incidents;
 
 /// <summary>Charged, but there's no order.</summary>
-public sealed class Ticket04
+public sealed partial class Ticket04
 {
     [Theory]
     [InlineData(Mishap.Crash, "visa")]

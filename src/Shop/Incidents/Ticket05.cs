@@ -1,7 +1,7 @@
 namespace Incidents;
 
 /// <summary>Paid, but never shipped.</summary>
-public sealed class Ticket05
+public sealed partial class Ticket05
 {
     [Theory]
     [InlineData(Mishap.Crash)]

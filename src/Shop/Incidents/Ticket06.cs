@@ -1,7 +1,7 @@
 namespace Incidents;
 
 /// <summary>Double loyalty points.</summary>
-public sealed class Ticket06
+public sealed partial class Ticket06
 {
     [Theory]
     [InlineData(Mishap.Crash)]

@@ -1,7 +1,7 @@
 namespace Incidents;
 
 /// <summary>Nothing has shipped since this morning.</summary>
-public sealed class Ticket07
+public sealed partial class Ticket07
 {
     [Fact]
     public Task An_order_that_cannot_ship_is_set_aside() => Scenario.ForEach(

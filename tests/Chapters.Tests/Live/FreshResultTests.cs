@@ -47,15 +47,12 @@ public sealed class FreshResultTests(LiveEngine engine)
         ],
     ];
 
-    [Fact]
-    public Task RandomEdits_GiveTheResultsOfAFreshRun() => EditAndCompareAsync(seed: 1, steps: 8);
-
     [Theory]
     [InlineData(2)]
     [InlineData(3)]
     [InlineData(4)]
     [Trait("Runs", "InFull")]
-    public Task ManyRandomEdits_GiveTheResultsOfAFreshRun(int seed) => EditAndCompareAsync(seed, steps: 30);
+    public Task RandomEdits_GiveTheResultsOfAFreshRun(int seed) => EditAndCompareAsync(seed, steps: 30);
 
     [Fact]
     [Trait("Runs", "InFull")]

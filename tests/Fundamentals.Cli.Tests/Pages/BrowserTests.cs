@@ -48,6 +48,7 @@ public sealed partial class BrowserTests(PageWithCharts written) : IClassFixture
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Page_WithoutPlotly_ShowsTheTextOfEachChart()
     {
         Chromium.Require();

@@ -48,7 +48,7 @@ public sealed class ServedBookTests : IDisposable
 
     [Theory]
     [MemberData(nameof(ChangeNames))]
-    [Trait("Runs", "InCi")]
+    [Trait("Runs", "InFull")]
     public async Task Build_AfterAChange_GivesTheSameBookAsABuildFromScratch(string change)
     {
         await BuildAsync(Book);

@@ -11,6 +11,7 @@ public sealed class JupyterTests : IDisposable
     public void Dispose() => _folder.Dispose();
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task KernelTestSuite_ThroughTheKernelspec_PassesWithNothingSkipped() => AssertPasses(17, await RunAsync("test_kernel", "jupyter_kernel_test"));
 
     [Fact]

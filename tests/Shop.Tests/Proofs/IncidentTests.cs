@@ -22,7 +22,7 @@ public sealed class IncidentTests
 
     [Theory]
     [MemberData(nameof(Tickets))]
-    [Trait("Runs", "InCi")]
+    [Trait("Runs", "InFull")]
     public async Task BrokenShop_FailsWithTheTicketsSymptom_AndAlwaysTellsTheSameStory(int ticket)
     {
         var verdict = await Verdict.OfAsync(BrokenOn("Sqlite"), ticket);
