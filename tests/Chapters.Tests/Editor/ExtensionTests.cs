@@ -179,7 +179,7 @@ public sealed class ExtensionTests
     private static async Task InterruptAnswerAndCrashAsync(EditorWindow window, CodeServer server, string own)
     {
         var others = server.Engines;
-        var cell = window.Page.Locator(".view-line:visible").First;
+        var cell = window.Page.Locator(".monaco-list-row.focused .view-line").First;
         await window.RunInsteadAsync(cell, """Console.WriteLine($"Hello, {Console.ReadLine()}"); while (true) { }""");
         await window.AnswerAsync("asks for input", "Ann");
         await window.Text.GetByText("Hello, Ann").WaitForAsync();
