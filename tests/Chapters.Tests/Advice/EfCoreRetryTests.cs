@@ -224,9 +224,11 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
         }
         """;
 
+    // Each test declares its own types, so a shared name would be an ambiguous overload of an earlier test's function.
     private Task<string?> LoseResponsesAsync(string listing, string sales) => lab.RunOnPostgresAsync(string.Join(
         '\n', "using System.ComponentModel.DataAnnotations;", "using Microsoft.EntityFrameworkCore;",
-        LossyProxy, listing, LoseEachResponse, sales));
+        LossyProxy, listing, LoseEachResponse, sales)
+        .Replace("LoseEachResponse", $"LoseEachResponse{Guid.NewGuid():N}", StringComparison.Ordinal));
 
     private Task<string?> SellAsync(params string[] cells) => lab.RunOnPostgresAsync(
         ["const int stock = 3;", lab.Source("ef-model"), lab.Source("ef-sell"), lab.Source("ef-sale"), .. cells]);
