@@ -179,8 +179,7 @@ public sealed class ExtensionTests
     private static async Task InterruptAnswerAndCrashAsync(EditorWindow window, CodeServer server, string own)
     {
         var others = server.Engines;
-        var cell = window.Page.Locator(".monaco-list-row.focused .view-line").First;
-        await window.RunInsteadAsync(cell, """Console.WriteLine($"Hello, {Console.ReadLine()}"); while (true) { }""");
+        await window.RunInsteadAsync(window.Line("Replace me"), """Console.WriteLine($"Hello, {Console.ReadLine()}"); while (true) { }""");
         await window.AnswerAsync("asks for input", "Ann");
         await window.Text.GetByText("Hello, Ann").WaitForAsync();
         await window.Page.GetByLabel("Interrupt").First.ClickAsync();
@@ -188,13 +187,13 @@ public sealed class ExtensionTests
 
         using (var engine = Process.GetProcessById(Assert.Single(server.Engines.Except(others))))
         {
-            await window.RunInsteadAsync(cell, """Console.WriteLine("Spinning"); while (true) { }""");
+            await window.RunInsteadAsync(window.Line("Hello,"), """Console.WriteLine("Spinning"); while (true) { }""");
             await window.Text.GetByText("Spinning").WaitForAsync();
             engine.Kill();
         }
 
         await window.Text.GetByText("Your edits are safe").WaitForAsync();
-        await window.RunInsteadAsync(cell, """var shown = display("old"); shown.Update("new"); 6 * 7""");
+        await window.RunInsteadAsync(window.Line("Spinning"), """var shown = display("old"); shown.Update("new"); 6 * 7""");
         await window.SavedAsync(own, notebook => TextOf(notebook.Cells[0]) == "new 42");
     }
 
