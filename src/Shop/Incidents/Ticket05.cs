@@ -12,6 +12,7 @@ public sealed partial class Ticket05
         world.Steps.Inject(mishap, step => step.IsChange);
 
         ann.Buy(ann.NewPurchase());
+        world.Settle();
 
         world.RequireBooksBalance(Ledgers.Parcels);
     });
