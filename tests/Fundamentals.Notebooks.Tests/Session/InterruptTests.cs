@@ -134,10 +134,11 @@ public sealed class InterruptTests : IDisposable
     {
         var outputs = new List<CellOutput>();
         await InterruptAsync(
-            "var ticks = 0; var on = new ManualResetEvent(false); new Thread(() => { on.Set(); while (true) ticks++; }) { IsBackground = true }.Start(); on.WaitOne(); Console.Write(1); while (true) { }",
+            "var ticks = 0; var done = false; var on = new ManualResetEvent(false); new Thread(() => { on.Set(); while (!Volatile.Read(ref done)) ticks++; }) { IsBackground = true }.Start(); on.WaitOne(); Console.Write(1); while (true) { }",
             outputs);
         Assert.Equal("Code from this cell is still running on 1 other thread.\n", outputs.OfType<StreamOutput>().Single(o => o.Name == StreamName.Stderr).Text);
         Assert.Equal("True", await _session.ValueAsync("var seen = ticks; SpinWait.SpinUntil(() => ticks != seen, 10_000)"));
+        await _session.RunAsync("done = true;");
     }
 
     [Fact]
@@ -147,17 +148,23 @@ public sealed class InterruptTests : IDisposable
         AppDomain.CurrentDomain.SetData("ended", ended);
 
         await _session.RunAsync("""
+            var looping = new ManualResetEventSlim();
             void Loop()
             {
-                try { while (true) { } }
+                try { looping.Set(); while (true) { } }
                 catch (ThreadInterruptedException) { ((TaskCompletionSource)AppDomain.CurrentDomain.GetData("ended")!).SetResult(); }
             }
             var left = new Thread(Loop) { IsBackground = true };
             left.Start();
+            looping.Wait();
             left.Interrupt();
             """);
 
-        await ended.Task.WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
+        // The loop listens only briefly, and only while no cell of any test is running, so it may need several chances.
+        using var limit = new CancellationTokenSource(Patience.Limit);
+        while (!ended.Task.IsCompleted && !limit.IsCancellationRequested)
+            await _session.RunAsync("1");
+        Assert.True(ended.Task.IsCompleted);
     }
 
     [Fact]
