@@ -14,8 +14,11 @@ internal enum ApiKind
     /// <summary>A constructor.</summary>
     New,
 
-    /// <summary>A <c>foreach</c> over the type.</summary>
+    /// <summary>A <c>foreach</c> over the type, or a query whose result depends on its order.</summary>
     Foreach,
+
+    /// <summary>A call of <c>GetHashCode</c> on a value of any type.</summary>
+    HashCode,
 }
 
 /// <summary>Some members of one type. Generic and non-generic types of the same name count as one.</summary>
@@ -41,6 +44,7 @@ internal sealed class Api(ApiKind kind, string type, params string[] members)
         ApiKind.New when symbol is IMethodSymbol { Parameters.Length: 0 } => $"new {ShortType}()",
         ApiKind.New => $"new {ShortType}(…)",
         ApiKind.Foreach => $"The order of this {ShortType}",
+        ApiKind.HashCode => $"The hash code of this {(symbol is ITypeSymbol { IsTupleType: true } ? "tuple" : symbol.Name)}",
         _ => $"{ShortType}.{symbol.Name}",
     };
 }

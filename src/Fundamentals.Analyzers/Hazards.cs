@@ -58,6 +58,8 @@ internal static class Hazards
             Static("System.Guid", "NewGuid", "CreateVersion7")),
         new(Rules.Unseeded, "a stable hash such as XxHash32.HashToUInt32(bytes)",
             Instance("System.String", "GetHashCode").Unless(ImplementsGetHashCode),
+            Instance("System.StringComparer", "GetHashCode").Unless(ImplementsGetHashCode),
+            new Api(ApiKind.HashCode, "").Unless(ImplementsGetHashCode),
             Static("System.HashCode", "Combine").Unless(ImplementsGetHashCode)),
         new(Rules.Unseeded, "Order(), OrderBy(item => item.Key) or a sorted collection",
             Foreach("System.Collections.Concurrent.ConcurrentDictionary"),

@@ -61,7 +61,8 @@ internal sealed class SourceUnit
 
     private IEnumerable<Reference> FindUses(SourceFile file, Api api) => api.Kind switch
     {
-        ApiKind.Foreach => _collectionTypes.Contains(api.ShortType) ? FindLoops(file, api) : [],
+        ApiKind.Foreach => _collectionTypes.Contains(api.ShortType) ? HashUses.FindOrders(file, api) : [],
+        ApiKind.HashCode => HashUses.FindCodes(file),
         ApiKind.New => Bind(file, api, CreationCandidates(file, api)).Where(use => Reference.IsConstructor(use.Symbol)),
         _ => Bind(file, api, api.Members.SelectMany(member => file[member]).Where(name => MayBelongTo(name, api))),
     };
@@ -82,18 +83,5 @@ internal sealed class SourceUnit
         var typeNames = file[api.ShortType].Where(name => name.Parent is not MemberAccessExpressionSyntax).ToList();
         var named = typeNames.Where(name => SourceFile.CreationOf(name) is not null).ToList();
         return typeNames.Count > named.Count ? named.Concat(file[SourceFile.UnnamedConstructors]) : named;
-    }
-
-    private static IEnumerable<Reference> FindLoops(SourceFile file, Api api)
-    {
-        foreach (var loop in file[SourceFile.Loops].Cast<CommonForEachStatementSyntax>())
-        {
-            var collection = loop.Expression;
-            if (collection is MemberAccessExpressionSyntax { Name.Identifier.Text: "Keys" or "Values" } view)
-                collection = view.Expression;
-            if (file.Model.GetTypeInfo(collection).Type is INamedTypeSymbol { Arity: > 0 } type
-                && Reference.FullName(type) == api.Type)
-                yield return new Reference(file, collection, type);
-        }
     }
 }

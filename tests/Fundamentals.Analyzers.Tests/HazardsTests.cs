@@ -33,6 +33,9 @@ public sealed class HazardsTests
     [InlineData("var stock = new ConcurrentDictionary<string, int>(); foreach (var (item, count) in «stock») { }")]
     [InlineData("foreach (var item in «ImmutableDictionary<string, int>.Empty».Keys) { }")]
     [InlineData("foreach (var item in «ImmutableHashSet.Create(\"tea\")») { }")]
+    [InlineData("_ = (ann.Name, 1).«GetHashCode»() + new { ann.Name }.«GetHashCode»() + sim.Options.«GetHashCode»();")]
+    [InlineData("int Hash<T>(T key) => key!.«GetHashCode»(); Hash(1); StringComparer.Ordinal.«GetHashCode»(ann.Name);")]
+    [InlineData("var peers = ImmutableHashSet.Create(\"a\"); «peers».Where(p => p != \"b\").First(); string.Join(\" \", «peers»);")]
     public void Analyze_UnseededRandomness_Warns(string script) => AssertWarns("SIM002", script);
 
     [Theory]
@@ -63,6 +66,7 @@ public sealed class HazardsTests
     [InlineData("foreach (var item in new ConcurrentDictionary<int, string>()) { }")]
     [InlineData("foreach (var item in new ConcurrentDictionary<string, int>().Keys.Order()) { }")]
     [InlineData("ann.Note(nameof(DateTime.UtcNow) + 7.GetHashCode());")]
+    [InlineData("_ = new { Id = 7 }.GetHashCode() + ImmutableHashSet.Create(\"a\").Order().First().Length;")]
     public void Analyze_ReplacementOrHarmlessUse_IsSilent(string script) => AssertCells(InClient(script));
 
     [Fact]
