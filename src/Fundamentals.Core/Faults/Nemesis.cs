@@ -102,7 +102,7 @@ public static partial class Nemesis
         private bool TryTakeDown(string node, TimeSpan from, TimeSpan to)
         {
             var othersDown = _down.Where(other => other.From < to && from < other.To && other.Node != node).Select(other => other.Node).Distinct(StringComparer.Ordinal).Count();
-            if (othersDown >= (options.MaxDown ?? (nodes.Count - 1) / 2))
+            if (othersDown >= (options.MaxDown ?? Math.Max(1, (nodes.Count - 1) / 2)))
                 return false;
             _down.Add((node, from, to));
             return true;
@@ -179,7 +179,7 @@ public sealed partial record NemesisOptions
 
     /// <summary>
     /// Gets the maximum number of nodes that are crashed or paused at once. Must not be negative. Default: null, for
-    /// the largest minority, (n - 1) / 2.
+    /// the largest minority, (n - 1) / 2, or for 1 if there are only two nodes.
     /// </summary>
     public int? MaxDown { get; init; }
 

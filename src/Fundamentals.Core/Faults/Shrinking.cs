@@ -49,7 +49,8 @@ public static class Shrinking
     /// </remarks>
     /// <param name="failing">An attempt that fails.</param>
     /// <param name="scenario">
-    /// Runs an attempt and returns a failure message, or null if it passes. An exception counts as a failure.
+    /// Runs an attempt and returns a failure message, or null if it passes. If the first attempt throws, then only an
+    /// exception of that type counts as a failure. Otherwise, no exception does.
     /// </param>
     /// <param name="maxRuns">The maximum number of runs. Must be at least 1. Default: 500.</param>
     /// <exception cref="ArgumentException">The attempt does not fail.</exception>
@@ -69,6 +70,8 @@ public static class Shrinking
 /// <summary>A search for a smaller failing attempt. It stops early at the limit on runs.</summary>
 internal sealed class ShrinkSearch(Func<Attempt, string?> scenario, int maxRuns)
 {
+    private Type? _errorType;
+
     public int Runs { get; private set; }
 
     /// <summary>Gets the smallest attempt that has failed so far.</summary>
@@ -83,18 +86,20 @@ internal sealed class ShrinkSearch(Func<Attempt, string?> scenario, int maxRuns)
             return false;
         Runs++;
         string? failure;
+        Type? errorType = null;
         try
         {
             failure = scenario(attempt);
         }
         catch (Exception error) when (error is not ThreadInterruptedException)
         {
-            failure = $"{error.GetType().Name}: {error.Message}";
+            (failure, errorType) = ($"{error.GetType().Name}: {error.Message}", error.GetBaseException().GetType());
         }
 
-        if (failure is null)
+        // A scenario often throws when it has too few clients, and that is a different bug.
+        if (failure is null || (Runs > 1 && errorType != _errorType))
             return false;
-        (Best, Failure) = (attempt, failure);
+        (Best, Failure, _errorType) = (attempt, failure, errorType);
         return true;
     }
 

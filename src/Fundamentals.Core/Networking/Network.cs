@@ -124,6 +124,7 @@ public sealed partial class Network
         var link = from.LinkTo(to);
         Topology?.RequireLink(link.From, link.To);
         var message = new Message(++MessageCount, link.From, link.To, body, request);
+        _simulation.Sent?.Sample(message);
         var sent = _simulation.Trace.Add(_simulation.Now, TraceKind.Send, link.From, message);
         var options = link.Options;
         if (_simulation.Faults.Blocks(link))

@@ -22,7 +22,7 @@ public interface IReplica : IStateMachine, IHasState
         var contents => string.Join(", ", contents
             .OrderBy(entry => entry.Key, StringComparer.Ordinal)
             .Select(entry => $"{entry.Key} = {entry.Value}")),
-    });
+    }) with { Store = this };
 }
 
 /// <summary>A request to read a key. The response is <see cref="ReadAnswer"/> or <see cref="Refusal"/>.</summary>

@@ -15,7 +15,6 @@ internal sealed class Node : INode, IReceiver
     private readonly Endpoint _endpoint;
     private ScheduledAction? _startEvent;
     private ScheduledAction? _resumeEvent;
-    private NodeState? _lastRecordedState;
     private bool _isUp;
     private bool _isPaused;
 
@@ -174,11 +173,8 @@ internal sealed class Node : INode, IReceiver
     private void RecordState()
     {
         var trace = _simulation.Trace;
-        if (!trace.RecordsState || _machine is not IHasState machine)
-            return;
-        var state = machine.DescribeState() ?? new NodeState(Value: null);
-        if (state != _lastRecordedState)
-            trace.Add(new StateChange(_simulation.Now, Name, _lastRecordedState = state, trace.Current));
+        if (trace.StateLog is { } log && _machine is IHasState machine)
+            log.Record(_simulation.Now, trace.Current, Name, machine);
     }
 
     /// <summary>Handles everything that was buffered during a pause, in arrival order.</summary>

@@ -26,7 +26,11 @@ public sealed record NodeState(string? Value)
     /// <summary>Gets the entries of the node's log, oldest first. A long log may be cut to its end.</summary>
     public IReadOnlyList<LogSlot> Log { get; init; } = [];
 
+    /// <summary>Gets the key-value store that this describes, if it does, so that its keys can be compared.</summary>
+    internal IReplica? Store { get; init; }
+
     /// <summary>Describes one of several nodes that hold copies of the same data.</summary>
+    /// <remarks>Diagrams compare the whole value. If nodes hold different keys, implement <see cref="IReplica"/>.</remarks>
     /// <param name="value">This node's copy, or null if it has none.</param>
     public static NodeState Replica(string? value) => new(value) { IsReplica = true };
 

@@ -21,6 +21,7 @@ public abstract partial class Protocol(Peers peers) : IStateMachine
     private readonly List<PeriodicTask> _periodicTasks = [];
     private readonly HashSet<long> _seenMessageIds = [];
     private INode? _node;
+    private bool _isStarting;
 
     /// <summary>Gets the names of the other nodes.</summary>
     protected internal Peers Peers { get; } = peers ?? throw new ArgumentNullException(nameof(peers));
@@ -38,8 +39,10 @@ public abstract partial class Protocol(Peers peers) : IStateMachine
         _calls.Clear();
         _waits.Clear();
         foreach (var task in _periodicTasks)
-            task.IsScheduled = false;
+            (task.IsScheduled, task.IsFromEarlierStart) = (false, task.IsFromStart);
+        _isStarting = true;
         Start();
+        _isStarting = false;
         FinishEvent();
     }
 
@@ -91,7 +94,8 @@ public abstract partial class Protocol(Peers peers) : IStateMachine
 
     /// <summary>
     /// Registers a periodic task. Whenever <paramref name="isNeeded"/> is true and no run is scheduled, the next run is
-    /// scheduled one interval later. Call this once, from the constructor, because the task survives crashes.
+    /// scheduled one interval later. Call this from the constructor or from <see cref="Start"/>. The task survives
+    /// crashes, and the same call in a later <see cref="Start"/> replaces it.
     /// </summary>
     /// <param name="time">The interval, measured on this node's clock.</param>
     /// <param name="what">The timer's name in traces and diagrams.</param>
@@ -100,8 +104,15 @@ public abstract partial class Protocol(Peers peers) : IStateMachine
     /// becomes false.
     /// </param>
     /// <param name="then">The callback to run when the timer fires.</param>
-    protected internal void Every(TimeSpan time, string what, Func<bool> isNeeded, Action then) =>
-        _periodicTasks.Add(new PeriodicTask(time, what, isNeeded, then));
+    protected internal void Every(TimeSpan time, string what, Func<bool> isNeeded, Action then)
+    {
+        var task = new PeriodicTask(time, what, isNeeded, then) { IsFromStart = _isStarting };
+        var earlier = _periodicTasks.FindIndex(old => old.IsFromEarlierStart && old.Callback.Method == then.Method);
+        if (_isStarting && earlier >= 0)
+            _periodicTasks[earlier] = task;
+        else
+            _periodicTasks.Add(task);
+    }
 
     /// <summary>Runs a callback once a condition is true, or immediately if it already is.</summary>
     /// <param name="condition">The condition, which is evaluated after every event on this node.</param>
@@ -245,6 +256,10 @@ public abstract partial class Protocol(Peers peers) : IStateMachine
     private sealed record PeriodicTask(TimeSpan Interval, string Name, Func<bool> IsNeeded, Action Callback)
     {
         public bool IsScheduled { get; set; }
+
+        public bool IsFromStart { get; init; }
+
+        public bool IsFromEarlierStart { get; set; }
     }
 
     private sealed record Wait(Func<bool> Condition, Action Callback)

@@ -91,6 +91,9 @@ public sealed class Simulation : TimeProvider
 
     internal WarningLog WarningLog { get; } = new();
 
+    /// <summary>Gets the messages that are watched for changes, or null once one has changed.</summary>
+    internal SentMessages? Sent { get; private set; } = new();
+
     internal BackgroundTasks BackgroundTasks { get; }
 
     internal LoopThread Loop { get; } = new();
@@ -120,9 +123,9 @@ public sealed class Simulation : TimeProvider
     {
         if (!Trace.IsOn)
             throw new InvalidOperationException("RecordState needs the trace. Set SimulationOptions.Trace to true.");
-        if (EventCount > 0 && !Trace.RecordsState)
+        if (EventCount > 0 && Trace.StateLog is null)
             throw new InvalidOperationException("Call RecordState before the simulation first runs.");
-        Trace.RecordsState = true;
+        Trace.StateLog ??= new StateLog();
     }
 
     /// <summary>Adds a node, which keeps its state across restarts. It starts once the simulation runs.</summary>
@@ -328,6 +331,7 @@ public sealed class Simulation : TimeProvider
     private void RunLoop(Func<bool> shouldContinue, long until)
     {
         Loop.Enter();
+        Trace.Failure = null;
         var outer = Running;
         Running = this;
         try
@@ -360,6 +364,7 @@ public sealed class Simulation : TimeProvider
         }
         catch (Exception failure) when (_underWay is not null && failure is not (SimulationException or ThreadInterruptedException))
         {
+            Trace.Failure = $"{_underWay.Who} throws {failure.GetType().Name}.";
             throw _diagnosis.Of(_underWay.Who, failure);
         }
         finally
@@ -413,12 +418,25 @@ public sealed class Simulation : TimeProvider
     private void RequireNobodyLeft()
     {
         BackgroundTasks.WarnOfUnobserved();
+        WarnOfSharedBodies();
         ThrowIfFailed();
+    }
+
+    private void WarnOfSharedBodies()
+    {
+        if (Sent?.FirstChanged() is not { } changed)
+            return;
+        Sent = null;
+        WarningLog.Add("shared body", $"A {BodyType.NameOf(changed.Body)} from {changed.From} to {changed.To} changed "
+            + "after it was sent. The sender and receiver share a message's objects, so a change reaches both without "
+            + "crossing the network. Use immutable messages, or send a copy and let the receiver copy it too.");
+        WarningLog.Flush();
     }
 
     private void RequireNobodyWaits()
     {
         BackgroundTasks.WarnOfUnobserved();
+        WarnOfSharedBodies();
         var waiting = _clients.Where(client => !client.IsFinished).ToList();
         ThrowIfFailed();
         if (waiting.Count > 0)

@@ -60,20 +60,17 @@ public sealed class Trace
     private readonly List<string> _clients;
     private readonly List<string> _nodes;
 
-    // Kept apart from the events, so that recording state changes neither their IDs nor the fingerprint.
-    private readonly List<StateChange> _states;
-
     internal Trace(bool isOn)
     {
         IsOn = isOn;
-        (_clients, _nodes, _states, Whole) = ([], [], [], this);
+        (_clients, _nodes, Whole) = ([], [], this);
     }
 
     /// <summary>Creates a filtered trace, which is a snapshot and gains no further events.</summary>
     internal Trace(Trace whole, IEnumerable<TraceEvent> part)
     {
         IsOn = whole.IsOn;
-        (_clients, _nodes, _states, Whole) = (whole._clients, whole._nodes, whole._states, whole.Whole);
+        (_clients, _nodes, Whole, StateLog) = (whole._clients, whole._nodes, whole.Whole, whole.StateLog);
         foreach (var traceEvent in part)
             _events.Add(traceEvent);
     }
@@ -88,7 +85,7 @@ public sealed class Trace
     /// Gets the nodes' state changes, oldest first, if <see cref="Simulation.RecordState"/> was called. Filtering a
     /// trace doesn't filter these.
     /// </summary>
-    public IReadOnlyList<StateChange> States => _states;
+    public IReadOnlyList<StateChange> States => StateLog?.States ?? [];
 
     /// <summary>Gets the names of all clients and then of all nodes, each in the order they were added.</summary>
     public IReadOnlyList<string> Names => [.. _clients, .. _nodes];
@@ -123,9 +120,14 @@ public sealed class Trace
     /// <summary>Gets or sets the ID of the event being handled, or 0. It is the default cause of new events.</summary>
     internal long Current { get; set; }
 
-    internal bool RecordsState { get; set; }
+    /// <summary>
+    /// Gets or sets the nodes' states, or null if they aren't recorded. They're kept apart from the events, so that
+    /// recording changes neither the events' IDs nor the fingerprint.
+    /// </summary>
+    internal StateLog? StateLog { get; set; }
 
-    internal void Add(StateChange change) => _states.Add(change);
+    /// <summary>Gets or sets what ended the run, such as an exception or a violated property, for diagrams to say.</summary>
+    internal string? Failure { get; set; }
 
     internal void Introduce(string name, bool isClient) => (isClient ? _clients : _nodes).Add(name);
 

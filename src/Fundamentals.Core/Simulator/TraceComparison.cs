@@ -9,7 +9,17 @@ namespace Fundamentals.Simulator;
 public sealed record TraceDifference(int Index, TraceEvent? First, TraceEvent? Second)
 {
     /// <summary>Formats both events.</summary>
-    public override string ToString() => $"event {Index + 1}:\n  {First?.ToString() ?? "(the trace has ended)"}\n  {Second?.ToString() ?? "(the trace has ended)"}";
+    public override string ToString() =>
+        $"event {Index + 1}:\n  {Describe(First)}\n  {Describe(Second)}{DescribeHiddenValues()}";
+
+    private static string Describe(TraceEvent? happened) => happened?.ToString() ?? "(the trace has ended)";
+
+    private string DescribeHiddenValues() =>
+        First?.Message is { } one && Second?.Message is { } other && Describe(First) == Describe(Second)
+            ? string.Concat(BodyContents.Of(one.Body).Zip(BodyContents.Of(other.Body))
+                .Where(pair => !Equals(pair.First, pair.Second)).Take(1)
+                .Select(pair => $"\nInside the bodies, one has {pair.First} and the other {pair.Second}."))
+            : "";
 }
 
 /// <summary>Compares traces. Two runs with the same seed and options should have identical traces.</summary>
@@ -35,9 +45,10 @@ public static class TraceComparison
         return null;
     }
 
-    /// <summary>Falls back to comparing text, for bodies and details that don't have value equality.</summary>
+    /// <summary>Falls back to text and contents, for bodies and details that don't have value equality.</summary>
     private static bool AreSame(TraceEvent one, TraceEvent other) =>
-        one.Equals(other) || TraceText.Line(one) == TraceText.Line(other);
+        one.Equals(other) || (TraceText.Line(one) == TraceText.Line(other) && (one.Kind != TraceKind.Send
+            || BodyContents.Of(one.Message!.Body).SequenceEqual(BodyContents.Of(other.Message!.Body))));
 }
 
 /// <summary>Formats every field of an event, for fingerprints and comparisons.</summary>

@@ -286,6 +286,10 @@ internal sealed class Execution(ExplorationOptions options, ExplorationGuard gua
         {
             _running = null;
         }
+
+        // After an exception, the node may be too broken to describe itself.
+        if (_exception is null)
+            tracer?.RecordState(node);
     }
 
     private void EndStep()

@@ -69,6 +69,8 @@ public sealed class ExplorationResult
         List<string> lines = [$"{Coverage()}: {Count(Schedules, "schedule")}, {failing} failing.", Bounds()];
         if (_cutOff > 0)
             lines.Add($"Cut off at MaxSteps = {Number(_options.MaxSteps)}: another {Count(_cutOff, "schedule")}.");
+        if (StoppedBy == ExplorationLimit.MaxStates && Failure is null && !_options.MergeEquivalentPrefixes)
+            lines.Add("A bug may lie beyond that limit. Set MergeEquivalentPrefixes to search much further.");
         lines.AddRange(Outcomes.Select(outcome => $"  {outcome.Key}: {Number(outcome.Value)}"));
         if (Failure is not null)
         {

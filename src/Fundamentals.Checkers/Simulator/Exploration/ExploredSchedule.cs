@@ -18,7 +18,7 @@ public sealed class ExploredSchedule
     /// <summary>Gets the label of the ending, or null if the schedule stops before one or there are no labels.</summary>
     public string? Outcome { get; }
 
-    /// <summary>Gets the events, for a space-time diagram or a table. Step n happens at n ms.</summary>
+    /// <summary>Gets the events and the nodes' states, for a diagram or a table. Step n happens at n ms.</summary>
     public Trace Trace { get; }
 
     /// <summary>Lists the steps and the result.</summary>

@@ -124,6 +124,8 @@ internal sealed class Replayer : IDisposable
                 + "the nodes share it. Use immutable messages, or send a copy and let the receiver copy it too.");
         }
 
-        return (new ExploredSchedule(taken, check, tracer.Finish()), check);
+        var trace = tracer.Finish();
+        trace.Failure = check is { Exception: null, Violation: { } property } ? $"Violated: {property}." : check.Violation;
+        return (new ExploredSchedule(taken, check, trace), check);
     }
 }

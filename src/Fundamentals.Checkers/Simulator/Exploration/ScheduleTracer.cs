@@ -1,3 +1,5 @@
+using System.Runtime.InteropServices;
+
 namespace Fundamentals.Simulator;
 
 /// <summary>Writes an execution as the kind of trace that a simulation writes, with step n at n ms.</summary>
@@ -8,6 +10,7 @@ internal sealed class ScheduleTracer
 
     private readonly List<(Message Message, long Sent, DropReason? Reason)> _afterStep = [];
     private readonly Dictionary<string, FaultChange> _crashes = new(StringComparer.Ordinal);
+    private readonly StateLog _states = new();
     private int _crashCount;
     private TimeSpan _now;
 
@@ -59,6 +62,12 @@ internal sealed class ScheduleTracer
 
     public void Restart(string node) => AddNow(node, TraceKind.Fault, null, _crashes[node] with { Begins = false });
 
+    public void RecordState(ExploredNode node)
+    {
+        if (node.Machine is IHasState machine)
+            _states.Record(_now, Trace.Current, node.Name, machine);
+    }
+
     public void Note(string node, string text) => Trace.Add(_now, TraceKind.Note, node, detail: text);
 
     /// <summary>
@@ -67,7 +76,7 @@ internal sealed class ScheduleTracer
     /// </summary>
     public Trace Finish()
     {
-        var finished = new Trace(isOn: true);
+        var finished = new Trace(isOn: true) { StateLog = _states };
         foreach (var name in Trace.Names)
             finished.Introduce(name, isClient: !Trace.Nodes.Contains(name));
         var newIds = new long[Trace.Events.Count + 1];
@@ -77,6 +86,10 @@ internal sealed class ScheduleTracer
             newIds[id] = finished.Add(Origin(traceEvent).At, kind, node, message, detail, newIds[cause]);
         }
 
+        foreach (ref var change in CollectionsMarshal.AsSpan(_states.States))
+            change = change with { Cause = newIds[change.Cause] };
+        foreach (ref var change in CollectionsMarshal.AsSpan(_states.Copies))
+            change = change with { Cause = newIds[change.Cause] };
         return finished;
     }
 

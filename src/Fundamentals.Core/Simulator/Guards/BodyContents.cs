@@ -1,0 +1,74 @@
+using System.Collections;
+using System.Reflection;
+using System.Runtime.CompilerServices;
+using System.Text;
+
+namespace Fundamentals.Simulator;
+
+/// <summary>Reads the data inside a message's body, which its text and its <c>Equals</c> may leave out.</summary>
+internal static class BodyContents
+{
+    private const int MaxValues = 10_000;
+
+    private const BindingFlags OwnFields =
+        BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
+
+    private static readonly ConditionalWeakTable<Type, FieldInfo[]> Fields = [];
+
+    /// <summary>Lists the values in a body, so that two lists are equal if the bodies hold the same data.</summary>
+    public static List<object?> Of(object body)
+    {
+        var (contents, pending) = (new List<object?>(), new Queue<object?>([body]));
+        while (contents.Count < MaxValues && pending.TryDequeue(out var value))
+        {
+            var parts = PartsOf(value)?.Take(MaxValues - pending.Count).ToList();
+            contents.Add(parts is null ? Leaf(value) : parts.Count);
+            parts?.ForEach(pending.Enqueue);
+        }
+
+        return contents;
+    }
+
+    /// <summary>Says whether an instance of exactly this type could hold other data later.</summary>
+    public static bool CanChange(Type type) => CanChange(type, depth: 0);
+
+    private static bool CanChange(Type type, int depth)
+    {
+        if (IsCollection(type) || type == typeof(StringBuilder) || depth > 8)
+            return true;
+        return !IsOpaque(type) && Array.Exists(FieldsOf(type), field => (!field.IsInitOnly && !type.IsValueType)
+            || field.FieldType.IsAbstract || field.FieldType == typeof(object) || CanChange(field.FieldType, depth + 1));
+    }
+
+    private static object? Leaf(object? value) => value switch
+    {
+        null or string or ValueType => value,
+        StringBuilder text => text.ToString(),
+        _ => value.GetType(),
+    };
+
+    // Collections are read through their elements, because their fields include caches that change on a read.
+    private static IEnumerable<object?>? PartsOf(object? value) => value?.GetType() switch
+    {
+        null => null,
+        var type when IsCollection(type) => ((IEnumerable)value).Cast<object?>(),
+        var type => IsOpaque(type) ? null : FieldsOf(type).Select(field => field.GetValue(value)),
+    };
+
+    // This leaves out lazy queries, because running one could change the simulation.
+    private static bool IsCollection(Type type) => type.IsArray || (!type.IsValueType
+        && type.Namespace?.StartsWith("System.Collections", StringComparison.Ordinal) == true
+        && type.IsAssignableTo(typeof(IEnumerable)));
+
+    // Streams, tasks, nodes and the like are machinery, which changes without meaning anything.
+    private static bool IsOpaque(Type type) =>
+        type.IsPrimitive || type.IsEnum || type.IsPointer || type == typeof(Client) || type == typeof(Simulation)
+        || type.IsAssignableTo(typeof(Delegate)) || type.IsAssignableTo(typeof(Exception))
+        || type.IsAssignableTo(typeof(IStateMachine)) || type.IsAssignableTo(typeof(INode))
+        || (!type.IsValueType && type.Namespace?.Split('.')[0] is "System" or "Microsoft"
+            && !type.IsAssignableTo(typeof(ITuple)));
+
+    private static FieldInfo[] FieldsOf(Type? type) => type is null
+        ? []
+        : Fields.GetValue(type, static type => [.. type.GetFields(OwnFields), .. FieldsOf(type.BaseType)]);
+}

@@ -1,0 +1,62 @@
+namespace Fundamentals.Simulator;
+
+/// <summary>A change to one replica's copy of one key, or to whether it should have that key.</summary>
+/// <param name="At">The time since the simulation started.</param>
+/// <param name="Cause">The ID of the delivery or timer that changed it, or 0 for a start.</param>
+/// <param name="Node">The replica.</param>
+/// <param name="Key">The key, or null for a replica that describes all its data as one value.</param>
+/// <param name="Value">The value, or null if it has none.</param>
+/// <param name="IsOwner">Whether the replica is responsible for the key.</param>
+internal sealed record CopyChange(
+    TimeSpan At, long Cause, string Node, string? Key, string? Value, bool IsOwner = true);
+
+/// <summary>What the nodes of a run held: as they describe it, and for replicas also as data to compare.</summary>
+internal sealed class StateLog
+{
+    private readonly Dictionary<string, NodeState> _latest = new(StringComparer.Ordinal);
+    private readonly Dictionary<(string Node, string Key), (string? Value, bool IsOwner)> _copies = [];
+    private readonly SortedSet<string> _keys = new(StringComparer.Ordinal);
+
+    public List<StateChange> States { get; } = [];
+
+    public List<CopyChange> Copies { get; } = [];
+
+    /// <summary>Gets each node's class, which tells a cache from the database behind it.</summary>
+    public Dictionary<string, Type> Classes { get; } = new(StringComparer.Ordinal);
+
+    public void Record(TimeSpan at, long cause, string node, IHasState machine)
+    {
+        var state = machine.DescribeState() ?? new NodeState(Value: null);
+        var before = _latest.GetValueOrDefault(node);
+        _latest[node] = state;
+        Classes[node] = machine.GetType();
+        if (state != before)
+            States.Add(new StateChange(at, node, state, cause));
+        if (state is { IsReplica: true, Store: { } store })
+            RecordKeys(at, cause, node, store);
+        else if (state.IsReplica && (before is not { IsReplica: true } || before.Value != state.Value))
+            Copies.Add(new CopyChange(at, cause, node, Key: null, state.Value is "" ? null : state.Value));
+    }
+
+    private void RecordKeys(TimeSpan at, long cause, string node, IReplica store)
+    {
+        var contents = store.Contents;
+
+        // Ownership can change later, so the other replicas are asked now whether they should have a new key too.
+        foreach (var key in contents.Keys.Where(_keys.Add).Order(StringComparer.Ordinal))
+        {
+            foreach (var (other, state) in _latest.Where(latest => latest.Value is { IsReplica: true, Store: not null }))
+                Set(other, key, null, state.Store!.Owns(key));
+        }
+
+        foreach (var key in _keys)
+            Set(node, key, contents.GetValueOrDefault(key), store.Owns(key));
+
+        void Set(string replica, string key, string? value, bool isOwner)
+        {
+            if (!_copies.TryGetValue((replica, key), out var old) || old != (value, isOwner))
+                Copies.Add(new CopyChange(at, cause, replica, key, value, isOwner));
+            _copies[(replica, key)] = (value, isOwner);
+        }
+    }
+}
