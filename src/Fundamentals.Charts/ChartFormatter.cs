@@ -1,4 +1,5 @@
 using System.Runtime.CompilerServices;
+using Fundamentals.Faults;
 using Microsoft.DotNet.Interactive.Formatting;
 using Plotly.NET;
 
@@ -19,8 +20,8 @@ public static class ChartFormatter
 
     /// <summary>
     /// Registers the notebook formatters. A <see cref="Picture"/> or a Plotly.NET <see cref="GenericChart"/> is then
-    /// displayed as figure JSON, HTML and plain text, and a <see cref="Diagram"/> as SVG, HTML and plain text. It is
-    /// safe to call more than once.
+    /// displayed as figure JSON, HTML and plain text, and a <see cref="Diagram"/> as SVG, HTML and plain text. A
+    /// <see cref="FaultSearch"/> gets a diagram of its failure. It is safe to call more than once.
     /// </summary>
     public static void Register()
     {
@@ -37,8 +38,11 @@ public static class ChartFormatter
         Formatter.SetPreferredMimeTypesFor(
             typeof(Diagram), SvgMimeType, HtmlFormatter.MimeType, PlainTextFormatter.MimeType);
         Formatter.Register<Diagram>(diagram => diagram.Svg, SvgMimeType);
-        Formatter.Register<Diagram>(DiagramHtml.Of, HtmlFormatter.MimeType);
+        Formatter.Register<Diagram>(diagram => DiagramHtml.Of(diagram), HtmlFormatter.MimeType);
         Formatter.Register<Diagram>(diagram => diagram.AltText, PlainTextFormatter.MimeType);
+        Formatter.SetPreferredMimeTypesFor(typeof(FaultSearch), HtmlFormatter.MimeType, PlainTextFormatter.MimeType);
+        Formatter.Register<FaultSearch>(search => DiagramHtml.Of(search), HtmlFormatter.MimeType);
+        Formatter.Register<FaultSearch>(DiagramHtml.TextOf, PlainTextFormatter.MimeType);
     }
 
     private static void Register<T>(Func<T, Picture> pictureOf)

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using Fundamentals.Faults;
 
 namespace Fundamentals.Charts;
 
@@ -16,12 +17,29 @@ internal static class DiagramHtml
         $"<style>:is(.vscode-dark,.vscode-high-contrast) .{Class}{{color-scheme:dark}}"
         + $":is(.vscode-light,.vscode-high-contrast-light) .{Class}{{color-scheme:light}}</style>";
 
-    /// <summary>Returns HTML that scrolls sideways in a narrow window, so that the text stays legible.</summary>
+    /// <summary>
+    /// Returns HTML that fits the window. The book and the VS Code extension give its <c>diagram-view</c> a stepper.
+    /// </summary>
     public static string Of(Diagram diagram)
     {
         var data = Convert.ToBase64String(Encoding.UTF8.GetBytes(diagram.Svg));
-        return $"""<div class="{Class}" style="overflow-x:auto">{FollowVsCodeTheme}"""
+        return $"""<div class="{Class}">{FollowVsCodeTheme}<diagram-view>"""
             + $"""<img src="data:image/svg+xml;base64,{data}" alt="{WebUtility.HtmlEncode(diagram.AltText)}" """
-            + """style="max-width:none"></div>""";
+            + """style="max-width:100%"></diagram-view></div>""";
     }
+
+    /// <summary>Returns a search's summary and, if it found a failure, its diagram and regression test.</summary>
+    public static string Of(FaultSearch search)
+    {
+        var summary = $"<p>{WebUtility.HtmlEncode($"{search}").Replace("\n", "<br>", StringComparison.Ordinal)}</p>";
+        return search.Failure is null ? summary : summary + Of(Draw(search))
+            + $"<p><strong>Regression test</strong></p><pre>{WebUtility.HtmlEncode(search.ToTest())}</pre>";
+    }
+
+    /// <summary>Returns the same as plain text.</summary>
+    public static string TextOf(FaultSearch search) =>
+        search.Failure is null ? $"{search}" : $"{search}\n\n{Draw(search)}\n\n{search.ToTest()}";
+
+    private static Diagram Draw(FaultSearch search) => Lifelines.Of(
+        search.Trace, $"The smallest failing run of seed {search.Seed}", new() { Verdict = search.Failure, IsFailure = true });
 }

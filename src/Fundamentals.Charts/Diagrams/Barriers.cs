@@ -7,6 +7,16 @@ internal static class Barriers
 {
     public static bool IsBetweenNodes(Fault fault) => fault.Kind is FaultKind.Isolate || fault.Others.Count > 0;
 
+    /// <summary>Lists the nodes that faults strike, in order. For a partition, that's its smaller side and one more.</summary>
+    public static IEnumerable<string> Victims(IEnumerable<Fault> faults) => faults.SelectMany(fault =>
+        fault.Others.Count > 0 && fault.Others.Count < fault.Nodes.Count
+            ? fault.Others.Concat(fault.Nodes.Take(1))
+            : fault.Nodes.Concat(fault.Others.Take(1))).Distinct();
+
+    /// <summary>Says whether some node is on neither side, and so still reaches both.</summary>
+    public static bool IsPartial(Fault fault, IEnumerable<string> nodes) =>
+        fault.Others.Count > 0 && nodes.Except(fault.Nodes).Except(fault.Others).Any();
+
     /// <summary>Finds the rows that the fault separates from a row above.</summary>
     public static IEnumerable<int> RowsBelow(Fault fault, IReadOnlyList<string> rows, IReadOnlyList<string> nodes)
     {

@@ -1,4 +1,5 @@
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using System.Security;
 using System.Text;
 
@@ -23,17 +24,60 @@ internal sealed class Canvas(double width)
 
     private const int MaxTitleLength = 200;
 
+    private static readonly CultureInfo Invariant = CultureInfo.InvariantCulture;
+
     private readonly StringBuilder _shapes = new();
-    private readonly SortedSet<string> _darkRules = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Ink> _fills = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, Ink> _strokes = new(StringComparer.Ordinal);
+    private readonly Dictionary<int, StrongBox<Box>> _badges = [];
+    private double _pictureTop;
+    private double? _pictureBottom;
+    private bool _hasPanels;
 
     public double Width => width;
+
+    public Markers Markers { get; } = new();
 
     /// <summary>Draws the title and a line on how to read the diagram, and returns the y below them.</summary>
     public double Heading(string title, string howToRead)
     {
-        var y = Paragraph(new(Margin, Margin), width - (2 * Margin), Font.Clean(title, MaxTitleLength), Font.Title);
-        return Paragraph(new(Margin, y + 2), width - (2 * Margin), howToRead, Font.Body, Ink.Quiet);
+        title = Font.Clean(title, MaxTitleLength);
+        Markers.AddText("heading", title);
+        Markers.AddText("key", howToRead);
+        var y = Paragraph(new(Margin, Margin), width - (2 * Margin), title, Font.Title);
+        return _pictureTop = Paragraph(new(Margin, y + 2), width - (2 * Margin), howToRead, Font.Body, Ink.Quiet);
     }
+
+    /// <summary>Marks an area that a phone shows on its own, below the one before.</summary>
+    public void Panel(Box box)
+    {
+        _hasPanels = true;
+        Markers.AddPart(box.Grow(2));
+    }
+
+    /// <summary>Marks where the picture ends and the text below it begins, unless that's known already.</summary>
+    public void EndPicture(double y) => _pictureBottom ??= y;
+
+    /// <summary>Draws a numbered sentence below the picture, and returns the y below it.</summary>
+    public double Sentence(Spot corner, double maxWidth, NumberedSentence sentence)
+    {
+        var (number, text, isFault) = sentence;
+        Markers.AddText("sentence", text, number, isFault);
+        Badge(new(corner.X + (BadgeSize / 2), corner.Y + 9), number);
+        return Paragraph(corner with { X = corner.X + 28 }, maxWidth - 28, text, Font.Body, isFault ? Hue.Fault.Line : null);
+    }
+
+    /// <summary>Draws a verdict, in bold, or a remark below the picture, and returns the y below it.</summary>
+    public double Note(double y, string text, bool isVerdict = false, bool isHarm = false)
+    {
+        EndPicture(y + 4);
+        Markers.AddText(isVerdict ? "verdict" : "note", text, isHarm: isHarm);
+        var (font, ink) = isVerdict ? (Font.Name, isHarm ? Hue.Fault.Line : Ink.Text) : (Font.Small, Ink.Quiet);
+        return Paragraph(new(Margin, y + 8), width - (2 * Margin), text, font, ink);
+    }
+
+    /// <summary>Finds where a number was first drawn.</summary>
+    public Box BadgeOf(int number) => _badges[number].Value;
 
     /// <summary>Draws wrapped text from its top left corner, and returns the y below it.</summary>
     public double Paragraph(Spot corner, double maxWidth, string text, Font font, Ink? ink = null)
@@ -51,11 +95,11 @@ internal sealed class Canvas(double width)
     /// <summary>Draws one line of text from the middle of its left edge.</summary>
     public void Text(Spot left, string text, Font font, Ink? ink = null)
     {
-        Add($"<text x=\"{left.X:0.#}\" y=\"{left.Y + (font.Size * 0.35):0.#}\" font-size=\"{font.Size}\"");
-        Add($"{(font.IsBold ? " font-weight=\"700\"" : "")} {Fill(ink ?? Ink.Text)}");
+        _shapes.Append(Invariant, $"<text x=\"{left.X:0.#}\" y=\"{left.Y + (font.Size * 0.35):0.#}\" font-size=\"{font.Size}\"");
+        _shapes.Append(Invariant, $"{(font.IsBold ? " font-weight=\"700\"" : "")} {Fill(ink ?? Ink.Text)}");
         // textLength holds the text to its measured width, also on a machine that substitutes a wider font.
-        Add($" textLength=\"{font.WidthOf(text)}\" lengthAdjust=\"spacingAndGlyphs\">");
-        Add($"{SecurityElement.Escape(text)}</text>\n");
+        _shapes.Append(Invariant, $" textLength=\"{font.WidthOf(text)}\" lengthAdjust=\"spacingAndGlyphs\">");
+        _shapes.Append(Invariant, $"{SecurityElement.Escape(text)}</text>\n");
     }
 
     public void CenteredText(Spot center, string text, Font font, Ink? ink = null) =>
@@ -63,12 +107,13 @@ internal sealed class Canvas(double width)
 
     public void Rectangle(Box box, Ink fill, Ink? line = null, double radius = 4, bool isDashed = false)
     {
-        Add($"<rect x=\"{box.Left:0.#}\" y=\"{box.Top:0.#}\" width=\"{box.Width:0.#}\" height=\"{box.Height:0.#}\"");
-        Add($" rx=\"{radius}\" {Fill(fill)}{(line is null ? "" : Stroke(line, 1.2, isDashed))}/>\n");
+        _shapes.Append(Invariant, $"<rect x=\"{box.Left:0.#}\" y=\"{box.Top:0.#}\"");
+        _shapes.Append(Invariant, $" width=\"{box.Width:0.#}\" height=\"{box.Height:0.#}\"");
+        _shapes.Append(Invariant, $" rx=\"{radius}\" {Fill(fill)}{(line is null ? "" : Stroke(line, 1.2, isDashed))}/>\n");
     }
 
-    public void Line(Spot from, Spot to, Ink ink, double thickness = 1, bool isDashed = false) =>
-        Add($"<path d=\"M{from.X:0.#} {from.Y:0.#}L{to.X:0.#} {to.Y:0.#}\"{Stroke(ink, thickness, isDashed)}/>\n");
+    public void Line(Spot from, Spot to, Ink ink, double thickness = 1, bool isDashed = false) => _shapes.Append(
+        Invariant, $"<path d=\"M{from.X:0.#} {from.Y:0.#}L{to.X:0.#} {to.Y:0.#}\"{Stroke(ink, thickness, isDashed)}/>\n");
 
     public void Arrow(Spot from, Spot to, Ink ink, double thickness)
     {
@@ -76,8 +121,8 @@ internal sealed class Canvas(double width)
         var back = to.Toward(from, (6 + (2 * thickness)) / length);
         var (dx, dy) = ((back.Y - to.Y) * 0.42, (to.X - back.X) * 0.42);
         Line(from, back, ink, thickness);
-        Add($"<path d=\"M{to.X:0.#} {to.Y:0.#}L{back.X + dx:0.#} {back.Y + dy:0.#}");
-        Add($"L{back.X - dx:0.#} {back.Y - dy:0.#}z\" {Fill(ink)}/>\n");
+        _shapes.Append(Invariant, $"<path d=\"M{to.X:0.#} {to.Y:0.#}L{back.X + dx:0.#} {back.Y + dy:0.#}");
+        _shapes.Append(Invariant, $"L{back.X - dx:0.#} {back.Y - dy:0.#}z\" {Fill(ink)}/>\n");
     }
 
     public void Cross(Spot at, double radius, Ink ink, double thickness)
@@ -98,21 +143,23 @@ internal sealed class Canvas(double width)
                 $"M{box.Left + start:0} {box.Top + box.Height - start + x:0}l{end - start:0} {start - end:0}");
         }
 
-        Add($"<path d=\"{path}\"{Stroke(ink, 3.5, isDashed: false)}/>\n");
+        _shapes.Append(Invariant, $"<path d=\"{path}\"{Stroke(ink, 3.5, isDashed: false)}/>\n");
     }
 
     /// <summary>Draws the number that ties a place in the picture to a sentence.</summary>
     public void Badge(Spot center, int number)
     {
-        var radius = BadgeSize / 2;
-        Rectangle(new(center.X - radius, center.Y - radius, BadgeSize, BadgeSize), Ink.Text, radius: radius);
+        var box = Geometry.Around(center, BadgeSize, BadgeSize);
+        _badges.TryAdd(number, new(box));
+        Rectangle(box, Ink.Text, radius: BadgeSize / 2);
         CenteredText(center, number.ToString(CultureInfo.InvariantCulture), Font.Value, Ink.Paper);
     }
 
-    /// <summary>Draws a red band with a dashed line, for a partition.</summary>
-    public void Barrier(double left, double right, double y)
+    /// <summary>Draws a red band with a dashed line, for a partition, or only the line if some nodes get across.</summary>
+    public void Barrier(double left, double right, double y, bool isPartial = false)
     {
-        Rectangle(new(left, y - 8, right - left, 16), Hue.Fault.Fill, radius: 2);
+        if (!isPartial)
+            Rectangle(new(left, y - 8, right - left, 16), Hue.Fault.Fill, radius: 2);
         Line(new(left, y), new(right, y), Hue.Fault.Line, 1.5, isDashed: true);
     }
 
@@ -123,28 +170,29 @@ internal sealed class Canvas(double width)
     public Diagram ToDiagram(double bottom, string altText)
     {
         var (height, paper) = (Math.Ceiling(bottom + Margin), Fill(Ink.Paper));
+        if (!_hasPanels)
+            Markers.AddPart(new(4, _pictureTop + 2, width - 8, (_pictureBottom ?? (bottom + 12)) - _pictureTop - 2));
         var svg = string.Create(CultureInfo.InvariantCulture, $$"""
             <svg xmlns="http://www.w3.org/2000/svg" class="fundamentals-diagram" width="{{width}}" height="{{height}}"
              viewBox="0 0 {{width}} {{height}}" font-family="Arial, Helvetica, 'Liberation Sans', sans-serif"
              role="img" aria-label="{{SecurityElement.Escape(altText)}}">
-            <style>@media (prefers-color-scheme: dark) { {{string.Join(' ', _darkRules)}} }</style>
+            <style>@media (prefers-color-scheme: dark) { {{DarkRules("fill", _fills)}} {{DarkRules("stroke", _strokes)}} }</style>
+            {{Markers}}
             <rect width="{{width}}" height="{{height}}" {{paper}}/>
             {{_shapes}}</svg>
             """);
         return new Diagram(svg.ReplaceLineEndings("\n"), altText);
     }
 
-    private void Add(FormattableString markup) => _shapes.Append(FormattableString.Invariant(markup));
+    private static string DarkRules(string property, Dictionary<string, Ink> inks) => string.Join(' ', inks.Values
+        .Select(ink => $".fundamentals-diagram [{property}='{ink.Light}'] {{ {property}: {ink.Dark} }}"));
 
-    private string Fill(Ink ink) => Paint("fill", ink);
+    private string Fill(Ink ink) => $"fill=\"{(_fills[ink.Light] = ink).Light}\"";
 
-    private string Stroke(Ink ink, double thickness, bool isDashed) => string.Create(
-        CultureInfo.InvariantCulture,
-        $" {Paint("stroke", ink)} stroke-width=\"{thickness}\"{(isDashed ? " stroke-dasharray=\"5 4\"" : "")}");
-
-    private string Paint(string property, Ink ink)
+    private string Stroke(Ink ink, double thickness, bool isDashed)
     {
-        _darkRules.Add($".fundamentals-diagram [{property}='{ink.Light}'] {{ {property}: {ink.Dark} }}");
-        return $"{property}=\"{ink.Light}\"";
+        _strokes[ink.Light] = ink;
+        var dashes = isDashed ? " stroke-dasharray=\"5 4\"" : "";
+        return string.Create(Invariant, $" stroke=\"{ink.Light}\" stroke-width=\"{thickness}\"{dashes}");
     }
 }

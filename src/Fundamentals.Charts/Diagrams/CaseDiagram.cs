@@ -100,6 +100,7 @@ public static class CaseDiagram
         {
             var panel = new Box(Canvas.Margin + (column * (_panelWidth + Gap)), _top, _panelWidth, Bottom - _top);
             var left = panel.Left + Padding;
+            _canvas.Panel(panel);
             _canvas.Rectangle(panel, Ink.Paper, one.IsFailure ? Hue.Fault.Line : Ink.Faint, radius: 8);
             Label(new(panel.Middle().X, _top + 19), one.Heading, Font.Name, InnerWidth);
             if (one.PartitionedRow is { } split && _rows.TryGetValue(split, out var row))

@@ -28,6 +28,8 @@ internal sealed record Font(int Size, bool IsBold = false)
     /// <summary>Makes any text one line of at most so many characters, all of which are valid in XML.</summary>
     public static string Clean(string text, int maxLength)
     {
+        if (text.Length <= maxLength && !text.AsSpan().ContainsAnyExceptInRange(' ', '~'))
+            return text;
         var clean = new StringBuilder();
         foreach (var rune in text.EnumerateRunes())
         {
@@ -39,7 +41,13 @@ internal sealed record Font(int Size, bool IsBold = false)
         return clean.ToString();
     }
 
-    public double WidthOf(string text) => Math.Ceiling(text.EnumerateRunes().Sum(Advance));
+    public double WidthOf(string text)
+    {
+        var width = 0.0;
+        foreach (var rune in text.EnumerateRunes())
+            width += Advance(rune);
+        return Math.Ceiling(width);
+    }
 
     /// <summary>Shortens text to a width in pixels, and ends it with an ellipsis if it didn't fit.</summary>
     public string Fit(string text, double width)

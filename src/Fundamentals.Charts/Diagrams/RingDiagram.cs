@@ -44,6 +44,8 @@ public static class RingDiagram
         var rings = panels.Select((panel, i) =>
             new Ring(canvas, colors, panel, new(canvas.Width * (i + 0.5) / panels.Count, top + Radius + 80))).ToList();
         var bottom = rings.Max(ring => ring.Draw());
+        for (var (i, width) = (0, canvas.Width / rings.Count); rings.Count > 1 && i < rings.Count; i++)
+            canvas.Panel(new((i * width) + 2, top + 6, width - 4, bottom - top + 4));
         var sentences = rings.Select(ring => ring.Describe()).Prepend($"{Font.Clean(title, 200).TrimEnd('.')}.");
         return canvas.ToDiagram(bottom, string.Join('\n', sentences));
     }

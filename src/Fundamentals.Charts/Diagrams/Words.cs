@@ -7,17 +7,44 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>How diagrams put names, states, times and faults into words.</summary>
 internal static class Words
 {
+    public const int MaxValue = 40;
+
     private const int MaxName = 24;
-    private const int MaxValue = 40;
     private const int MaxListed = 5;
 
     public static string Name(string name) => Font.Clean(name, MaxName);
 
     public static string Text(string text) => Font.Clean(text, MaxValue);
 
-    public static string Body(Message message) => Text(BodyText.Short(message.Body));
+    /// <summary>Shortens a text, but keeps the place where it differs from the most similar of some others.</summary>
+    public static string Text(string text, params IEnumerable<string?> others)
+    {
+        var same = text.Length <= MaxValue ? 0 : others.Where(other => other != text)
+            .Select(other => text.AsSpan().CommonPrefixLength(other)).DefaultIfEmpty().Max();
+        if (same < MaxValue - 8)
+            return Text(text);
+        var start = Math.Max(same - 12, text.LastIndexOf(' ', same - 1) + 1);
+        return Font.Clean(text[..12], 12) + "…" + Font.Clean(text[start..], MaxValue - 13);
+    }
 
-    public static string Time(TimeSpan time) => $"{Milliseconds(time)} ms";
+    // A record prints a collection as the name of its type, and null as nothing at all.
+    public static string Body(Message message) => Text(
+        message.Body is not (string or ILabeled) && Message.LabelOf(message.Body) is var label
+        && (label.Contains("[]", StringComparison.Ordinal) || label.Contains('`')
+            || label.Contains("= ,", StringComparison.Ordinal) || label.Contains("=  }", StringComparison.Ordinal))
+            ? BodyText.Cut(MessageText.Brief(message.Body))
+            : BodyText.Short(message.Body));
+
+    /// <summary>Writes a time in milliseconds, or from ten seconds on in the one or two units that suit it.</summary>
+    public static string Time(TimeSpan time) => time.TotalSeconds switch
+    {
+        < 0 => $"-{Time(-time)}",
+        < 10 => $"{Milliseconds(time)} ms",
+        < 120 => string.Create(CultureInfo.InvariantCulture, $"{time.TotalSeconds:0.###} s"),
+        < 3600 => InUnits(time.Minutes, "min", Math.Floor(time.TotalSeconds % 60 * 10) / 10, "s"),
+        < 48 * 3600 => InUnits((int)time.TotalHours, "h", time.Minutes, "min"),
+        _ => InUnits(time.Days, "days", time.Hours, "h"),
+    };
 
     public static string Milliseconds(TimeSpan time) =>
         time.TotalMilliseconds.ToString(time.TotalMilliseconds < 100 ? "0.#" : "#,0", CultureInfo.InvariantCulture);
@@ -29,8 +56,21 @@ internal static class Words
     public static string? WholeState(NodeState state)
     {
         string?[] parts = [state.Role, state.Term is { } term ? $"term {term}" : null, state.Value];
-        return parts.Any(part => part is not null) ? string.Join(", ", parts.OfType<string>()) : null;
+        return string.Join(", ", parts.Where(part => !string.IsNullOrEmpty(part))) is [_, ..] text ? text : null;
     }
+
+    /// <summary>Says how a node's role or term has changed, as in "is now primary", or returns null.</summary>
+    public static string? Promotion(NodeState before, NodeState after) => (before.Role != after.Role, after.Term) switch
+    {
+        (true, _) when after.Role is null => $"stops being {Name(before.Role!)}",
+
+        // That's what a RaftNode calls itself, whether it's a candidate or a voter.
+        (true, { } term) when after.Role is "electing" => $"knows of no leader in term {term}",
+        (true, { } term) => $"is now {Name(after.Role)} in term {term}",
+        (true, null) => $"is now {Name(after.Role)}",
+        (false, { } term) when term != before.Term => $"moves to term {term}",
+        _ => null,
+    };
 
     public static string List(IReadOnlyList<string> items) => Numbers.List(
         items.Count <= MaxListed ? items : [.. items.Take(MaxListed - 1), $"{items.Count - MaxListed + 1} more"]);
@@ -42,11 +82,23 @@ internal static class Words
         FaultKind.Hold => "messages held",
         FaultKind.Crash => "down",
         FaultKind.Pause => "paused",
-        _ => Text(fault.ToString()),
+        FaultKind.Skew => $"clock {Offset(fault)}",
+        FaultKind.Drift => "clock drifts",
+        FaultKind.Slow => "slow",
+        _ => "duplicates",
     };
 
-    public static string Sides(Fault fault) =>
-        Text($"{string.Join(", ", fault.Nodes)} to {string.Join(", ", fault.Others)}");
+    /// <summary>Labels a fault that cuts only some links, by naming their ends.</summary>
+    public static string PartialLabel(Fault fault)
+    {
+        var (one, other) = (Text(string.Join(", ", fault.Nodes)), Text(string.Join(", ", fault.Others)));
+        return fault.Kind switch
+        {
+            FaultKind.PartitionOneWay => $"lost from {one} to {other}",
+            FaultKind.Hold => $"held between {one} and {other}",
+            _ => $"{one} cut off from {(other is "" ? "other nodes" : other)}",
+        };
+    }
 
     public static string Sentence(Fault fault)
     {
@@ -59,7 +111,17 @@ internal static class Words
             FaultKind.Hold => $"The network holds back messages between {nodes} and {others}.",
             FaultKind.Crash => $"{nodes} crashes.",
             FaultKind.Pause => $"{nodes} pauses.",
-            _ => $"A fault begins: {Label(fault)}.",
+            FaultKind.Skew => $"{nodes}'s clock jumps {Offset(fault)}.",
+            FaultKind.Drift => $"{nodes}'s clock starts to run too {(fault.Rate > 0 ? "fast" : "slowly")}.",
+            FaultKind.Slow => $"Messages to and from {nodes} take {Numbers.Plain(fault.Factor)} times as long.",
+            _ => $"The network starts to duplicate {nodes}'s messages.",
         };
     }
+
+    private static string Offset(Fault skew) =>
+        $"{Time(skew.Offset.Duration())} {(skew.Offset < TimeSpan.Zero ? "back" : "ahead")}";
+
+    private static string InUnits(int large, string unit, double small, string smallUnit) =>
+        string.Create(CultureInfo.InvariantCulture, $"{large:#,0} {unit}")
+        + (small > 0 ? string.Create(CultureInfo.InvariantCulture, $" {small:0.#} {smallUnit}") : "");
 }

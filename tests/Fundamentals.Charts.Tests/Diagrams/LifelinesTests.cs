@@ -74,11 +74,11 @@ public sealed class LifelinesTests
 
         Assert.Equal(["empty", "apples", "pears"], ValuesOf("left"));
         Assert.Equal(["empty", "pears", "apples"], ValuesOf("right"));
-        Assert.DoesNotContain("out of date", svg.Prose);
+        Assert.DoesNotMatch(@"(apples|pears) from \d+ ms \(out of date", Lifelines.Of(sim.Trace, "A race").AltText);
         Assert.True(svg["ann"].Top < svg["left"].Top && svg["right"].Top < svg["bob"].Top);
 
         IEnumerable<string> ValuesOf(string node) => svg.Texts
-            .Where(text => Math.Abs(text.Baseline - svg[node].Baseline) < 2 && text.Value != node)
+            .Where(text => Math.Abs(text.Baseline - svg[node].Baseline) < 2 && text.Value != node && text.Value != "out of date")
             .OrderBy(text => text.Left).Select(text => text.Value);
     }
 

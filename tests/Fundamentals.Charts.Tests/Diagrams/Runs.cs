@@ -13,12 +13,12 @@ internal static class Runs
         ["</text><script>\"&'", "日本語のとても長い名前です", "a\nb\0c\ud800", new('W', 300), "😀😀", "i"];
 
     /// <summary>Creates two replicas, left and right, that pass each write on to each other.</summary>
-    public static Simulation TwoReplicas()
+    public static Simulation TwoReplicas(bool hasRoles = false)
     {
         var sim = new Simulation(seed: 1, new() { Link = new() { Latency = 10.Milliseconds } });
         sim.RecordState();
-        sim.AddNode("left", new Store("right"));
-        sim.AddNode("right", new Store("left"));
+        sim.AddNode("left", new Store("right", hasRoles ? "primary" : null));
+        sim.AddNode("right", new Store("left", hasRoles ? "backup" : null));
         return sim;
     }
 
@@ -72,25 +72,30 @@ internal static class Runs
         }
     }
 
-    public sealed record Write(string Value);
+    public sealed record Write(string? Value);
 
-    public sealed record Copy(string Value);
+    public sealed record Copy(string? Value);
 
-    public sealed record Read;
+    public sealed record Read(bool InRecord = false)
+    {
+        public override string ToString() => "Read";
+    }
 
-    private sealed class Store(string peer) : IStateMachine, IHasState
+    public sealed record Found(string? Value);
+
+    public sealed class Store(string peer, string? role) : IStateMachine, IHasState
     {
         private string? _value;
 
-        public NodeState DescribeState() => NodeState.Replica(_value);
+        public NodeState DescribeState() => NodeState.Replica(_value) with { Role = role };
 
         public void Receive(INode node, Message message)
         {
             _value = message.Body switch { Write write => write.Value, Copy copy => copy.Value, _ => _value };
             if (message.Body is Write)
-                node.Send(peer, new Copy(_value!));
+                node.Send(peer, new Copy(_value));
             if (message.Request != 0)
-                node.Reply(message, message.Body is Read ? _value ?? "nothing" : "OK");
+                node.Reply(message, message.Body switch { Read(true) => new Found(_value), Read => _value ?? "nothing", _ => (object)"OK" });
         }
     }
 }

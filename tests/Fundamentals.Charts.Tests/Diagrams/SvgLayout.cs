@@ -11,7 +11,8 @@ internal sealed class SvgLayout(Diagram diagram)
 
     public double Height => (double)_svg.Attribute("height")!;
 
-    public IEnumerable<string> ElementNames => _svg.Descendants().Select(element => element.Name.LocalName).Distinct();
+    public IEnumerable<string> ElementNames => _svg.Elements().Where(element => element.Name.LocalName != "metadata")
+        .DescendantsAndSelf().Select(element => element.Name.LocalName).Distinct();
 
     public List<PlacedText> Texts => field ??=
     [

@@ -202,7 +202,7 @@ public sealed class ServiceRunTests
 
     [Fact]
     public void DrawWorstMoment_OfARegionLoss_ShowsThePaymentUntilItsReplicaIsDestroyed() => Assert.Matches(
-        @"(?s)\(1\)[^\n]*fra-db: paid.*\(2\)[^\n]*fra-db: destroyed, down; lon-db: empty",
+        @"(?s)\(1\)[^\n]*fra-db: paid.*\(2\)[^\n]*lon-db: empty; was-db: empty; fra-db: destroyed, down",
         ServiceRun.Of(Payments, ShopDesign.AllLocal.Payments, RegionLoss).DrawWorstMoment().AltText);
 
     [Fact]

@@ -1,85 +1,171 @@
+using Fundamentals.Faults;
 using Fundamentals.Networking;
 using Fundamentals.Tracing;
 
 namespace Fundamentals.Charts.Diagrams;
 
-/// <summary>A numbered sentence below a lifelines diagram.</summary>
-/// <param name="Subject">The <see cref="Hop"/> or <see cref="FaultSpan"/> whose label carries the number.</param>
+/// <summary>A sentence about one event of a lifelines diagram.</summary>
+/// <param name="Subject">The <see cref="Hop"/>, <see cref="Remark"/> or <see cref="FaultSpan"/> that it's about.</param>
 /// <param name="At">When it happened.</param>
-/// <param name="Priority">How much it matters. The highest are kept.</param>
+/// <param name="Priority">How much it matters, from 0 to 4.</param>
 /// <param name="Text">The sentence.</param>
-internal sealed record Callout(object Subject, TimeSpan At, int Priority, string Text);
+internal sealed record Callout(object Subject, TimeSpan At, int Priority, string Text)
+{
+    public bool IsHarm { get; init; }
 
-/// <summary>Tells a scene's story. Every sentence comes from the trace, so an edit can't make it false.</summary>
+    /// <summary>Gets the name that the sentence starts with, if other nodes may do the same at the same time.</summary>
+    public string? Actor { get; init; }
+}
+
+/// <summary>Tells a scene's story. Every sentence is tied to an event, so an edit can't leave it behind.</summary>
 internal static class Callouts
 {
-    private const int MaxCallouts = 4;
-    private const int MaxChosenCallouts = 6;
+    private const int UsualCount = 4;
+    private const int MaxCount = 8;
+    private const int Notable = 2;
+    private const int Authored = 4;
 
     /// <summary>Chooses the most important moments, and puts them in order of time.</summary>
     public static List<Callout> Of(Scene scene)
     {
-        var faults = scene.Faults.Where(fault => fault.Begin >= scene.From)
-            .Select(fault => new Callout(fault, fault.Begin, 2, Words.Sentence(fault.Fault)));
         var hops = scene.Hops.Where(hop => hop.IsDecisive && scene.Ends(hop))
-            .GroupBy(hop => hop.IsLost ? (hop.Message.From, hop.Sent, hop.Label) : (object)hop.Flight.Sent.Id)
-            .Select(same => same.Skip(1).Any() ? ExplainLostBroadcast([.. same]) : Explain(same.First(), scene.Holdings));
-        var best = faults.Concat(hops).DistinctBy(callout => callout.Text)
-            .OrderByDescending(callout => callout.Priority);
-        var limit = scene.Hops.Exists(hop => hop.IsEmphasized == true) ? MaxChosenCallouts : MaxCallouts;
-        return [.. best.Take(limit).OrderBy(callout => callout.At)];
+            .GroupBy(hop => hop is { IsLost: true, Why: null }
+                ? $"{hop.Sent.Ticks} {hop.Message.From} {hop.Label}" : $"{hop.Flight.Sent.Id}")
+            .Select(same => same.Skip(1).Any() ? ExplainLostBroadcast([.. same]) : Explain(same.First(), scene));
+        var remarks = scene.Remarks.Where(remark => remark.Why is not null || remark.Change is not null)
+            .Select(remark => Explain(remark, scene));
+        var best = ExplainFaults(scene).Concat(hops).Concat(remarks)
+            .GroupBy(callout => callout.Actor is { } actor && !scene.Options.IsChosen
+                ? Words.Time(callout.At) + callout.Text[actor.Length..] : callout.Text)
+            .Select(Merge).DistinctBy(callout => callout.Text).OrderByDescending(callout => callout.Priority)
+            .Where((callout, i) => i < UsualCount || callout.Priority >= Notable || scene.Options.IsChosen);
+        return [.. best.Take(MaxCount).OrderBy(callout => callout.At)];
     }
 
-    /// <summary>Says what the replicas hold at the end, if they disagree.</summary>
-    public static string? Disagreement(Scene scene)
+    /// <summary>Describes every event that has a label, for stepping through them.</summary>
+    public static IEnumerable<Callout> All(Scene scene) => ExplainFaults(scene)
+        .Concat(scene.Hops.Where(hop => !hop.IsRoutine && scene.Ends(hop)).Select(hop => Explain(hop, scene)))
+        .Concat(scene.Remarks.Select(remark => Explain(remark, scene))).OrderBy(callout => callout.At);
+
+    /// <summary>Gives the author's verdict, or else what made the run fail, or else what the replicas hold at the end if they differ.</summary>
+    public static Explanation? Verdict(Scene scene)
     {
-        var held = scene.Lines.Where(scene.Holdings.IsReplica).Select(line => scene.Holdings.At(line, scene.To))
-            .OfType<Holding>().Where(last => last.Text is not null).ToLookup(last => last.Text);
-        var groups = held.Select(same => Words.List([.. same.Select(last => Words.Name(last.Node))])
-            + $" {(same.Skip(1).Any() ? "hold" : "holds")} “{same.First().Label}”");
-        return held.Count > 1 ? $"At {Words.Time(scene.To)}, {string.Join(", but ", groups)}." : null;
+        if (scene.Options.Verdict is [_, ..] verdict)
+            return new(Font.Clean(verdict, 300), scene.Options.IsFailure);
+        if (scene.Failure is { } failure)
+            return new(Font.Clean(failure, 300), IsHarm: true);
+        if (scene.IsCutShort || scene.Holdings.Freshness.DifferenceAt(scene.To, scene.Lines) is not { } difference)
+            return null;
+
+        // A replica that is only behind has done no harm yet, and a message in flight may still settle a conflict.
+        var isOver = scene.To >= scene.Trace.Whole.Events[^1].At && scene.Hops.TrueForAll(scene.Ends);
+        return difference with { IsHarm = difference.IsHarm && isOver };
     }
+
+    private static Callout Merge(IEnumerable<Callout> same)
+    {
+        var first = same.First() with { Priority = same.Max(callout => callout.Priority) };
+        return same.Select(callout => callout.Actor).Distinct().Skip(1).OfType<string>().ToList() is [_, ..] others
+            ? first with
+            {
+                Priority = Math.Max(first.Priority, Notable),
+                Text = $"{first.Text} So {(others.Count > 1 ? "do" : "does")} {Words.List(others)}.",
+            }
+            : first;
+    }
+
+    private static Callout Tell(object subject, TimeSpan at, Explanation why) =>
+        new(subject, at, Authored, why.Text) { IsHarm = why.IsHarm };
+
+    private static IEnumerable<Callout> ExplainFaults(Scene scene) =>
+        from span in scene.Faults
+        where span.Begin >= scene.From
+        let fault = span.Fault
+        select scene.Why(span) is { } why
+            ? Tell(span, span.Begin, why)
+            : new Callout(span, span.Begin, 3, Words.Sentence(fault))
+            {
+                Actor = fault.Kind is FaultKind.Crash or FaultKind.Pause ? Words.Name(fault.Nodes[0]) : null,
+            };
 
     private static Callout ExplainLostBroadcast(List<Hop> hops)
     {
         var (first, receivers) = (hops[0], Words.List([.. hops.Select(hop => Words.Name(hop.Message.To)).Distinct()]));
         var text = $"{Type(first)} from {Words.Name(first.Message.From)} is lost on its way to {receivers}.";
-        return new Callout(first, first.Ended, 2, text);
+        return new Callout(first, first.Ended, Notable, text);
     }
 
-    private static Callout Explain(Hop hop, Holdings holdings)
+    private static Callout Explain(Remark remark, Scene scene) => remark.Why is { } why
+        ? Tell(remark, remark.At, why)
+        : ExplainChange(remark, remark.At, Words.Name(remark.Line), remark.Action, remark.Change, scene);
+
+    private static Callout Explain(Hop hop, Scene scene)
     {
+        if (hop.Why is { } why)
+            return Tell(hop, hop.Ended, why);
         var (from, to) = (Words.Name(hop.Message.From), Words.Name(hop.Message.To));
         var message = $"{Type(hop)} from {from}";
-        var receives = $"{to} receives {message}";
-        var still = holdings.At(hop.Message.To, hop.Ended) switch
+        if (hop.Change is not null)
+            return ExplainChange(hop, hop.Ended, to, $"receives {message}", hop.Change, scene);
+        var still = scene.Holdings.At(hop.Message.To, hop.Ended) switch
         {
             _ when !hop.HasNoEffect && hop.Carries is null && hop.IsEmphasized != true => null,
             null => null,
             { Text: null } => "stays empty",
-            var held => $"still holds “{held.Label}”",
+            var held => $"still holds “{(held.Value is { } value ? Words.Text(value, held.LongTexts) : held.Label)}”",
         };
-        var (priority, text) = hop switch
+        var given = hop.Label.EndsWith('…') ? hop.Carries?.Label ?? hop.Label : hop.Label;
+        var text = hop switch
         {
-            { IsStaleResponse: true } => (3, $"{from} gives {to} “{hop.Label}”, which is out of date."),
+            { IsStaleResponse: true } => $"{from} gives {to} “{given}”, which is out of date.",
             { Flight.Dropped.Reason: DropReason.Late or DropReason.Unexpected } =>
-                (2, $"{message} reaches {to}, which is no longer waiting for it."),
-            { IsLost: true } => (2, $"{message} never reaches {to}{(still is null ? "" : $", which {still}")}."),
-            { Change: var (before, after) } when after.IsStaleAt(after.From) =>
-                (3, $"{receives} and {Effect(before, after)}, which is already out of date."),
-            { Change: var (before, after) } =>
-                (before.Text is null ? 0 : holdings.IsFirst(after) ? 2 : 1, $"{receives} and {Effect(before, after)}."),
-            _ => (2, still is null ? $"{receives}." : $"{receives} and {still}."),
+                $"{message} reaches {to}, which is no longer waiting for it.",
+            { IsLost: true } => $"{message} never reaches {to}{(still is null ? "" : $", which {still}")}.",
+            _ => $"{to} receives {message}{(still is null ? "" : $" and {still}")}.",
         };
-        return new Callout(hop, hop.Ended, priority, text);
+        return new Callout(hop, hop.Ended, hop.IsStaleResponse ? 3 : Notable, text) { IsHarm = hop.IsHarm };
     }
 
-    private static string Effect(Holding before, Holding after) => (before.Text, after.Text) switch
+    private static Callout ExplainChange(
+        object subject, TimeSpan at, string actor, string action, (Holding Before, Holding After)? change, Scene scene)
     {
-        (null, _) => $"stores “{after.Label}”",
-        (_, null) => $"removes “{before.Label}”",
-        _ => $"replaces “{before.Label}” with “{after.Label}”",
-    };
+        if (change is not var (before, after))
+            return new Callout(subject, at, 0, $"{actor} {action}.");
+        var isOld = before.Value != after.Value && after is { Value: not null, State.Store: null } && after.IsStaleAt(at);
+        if (isOld && before.Value is { } kept && subject is Remark { IsRestart: true })
+        {
+            var loss = $"{actor} restarts without “{Words.Text(kept, after.Value)}”, and is back at “{Words.Text(after.Value!, kept)}”.";
+            return new Callout(subject, at, 3, loss) { Actor = actor, IsHarm = true };
+        }
+
+        var isLost = before.Value is { } value && value != after.Value && !scene.Options.IsChosen
+            && subject is Hop { IsBetweenNodes: true } && !scene.Holdings.IsFirst(after) && scene.Holdings.Freshness.IsOnlyCopy(value);
+        var text = $"{actor} {action} and {Effect(before, after)}{(isOld ? ", which is already out of date" : "")}."
+            + (isLost ? $" No other replica ever held “{Words.Text(before.Value!, after.Value)}”." : "");
+        var priority = (before, after) switch
+        {
+            _ when isOld || isLost => 3,
+            _ when before.State.Role != after.State.Role => Notable,
+            _ when before.State.Term != after.State.Term && subject is not Hop { IsBetweenNodes: true } => Notable,
+            ({ Value: null }, _) => 0,
+            _ when before.Value == after.Value => 0,
+            _ => scene.Holdings.IsFirst(after) || scene.Faults.Any(fault => fault.Begin <= at) ? Notable : 1,
+        };
+        return new Callout(subject, at, priority, text) { Actor = isLost ? null : actor };
+    }
+
+    private static string Effect(Holding before, Holding after)
+    {
+        var data = (before.Value, after.Value) switch
+        {
+            var (old, next) when old == next => null,
+            (null, { } next) => $"stores “{Words.Text(next)}”",
+            ({ } old, null) => $"removes “{Words.Text(old)}”",
+            var (old, next) => $"replaces “{Words.Text(old!, next)}” with “{Words.Text(next!, old)}”",
+        };
+        string?[] effects = [Words.Promotion(before.State, after.State), data];
+        return string.Join(", and ", effects.OfType<string>().DefaultIfEmpty($"now holds “{after.Label}”"));
+    }
 
     // The sentence uses the arrow's own words, without the fields if they follow the name of a type.
     private static string Type(Hop hop) =>

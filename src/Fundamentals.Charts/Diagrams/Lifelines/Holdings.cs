@@ -4,56 +4,60 @@ namespace Fundamentals.Charts.Diagrams;
 
 /// <summary>A period in which a node's bar shows one text.</summary>
 /// <param name="Node">The node.</param>
-/// <param name="Text">What it holds, or null if it's empty.</param>
-/// <param name="Hue">The color of that value or term.</param>
+/// <param name="State">What it holds.</param>
+/// <param name="Text">The same in words, or null if it's empty.</param>
 /// <param name="From">When it began.</param>
-internal sealed record Holding(string Node, string? Text, Hue Hue, TimeSpan From)
+internal sealed record Holding(string Node, NodeState State, string? Text, TimeSpan From)
 {
     public TimeSpan To { get; set; } = TimeSpan.MaxValue;
 
-    /// <summary>Gets or sets the time from which another replica had replaced this value, if one has.</summary>
-    public TimeSpan? StaleFrom { get; set; }
+    /// <summary>Gets or sets the color of its value or term, or red if the author calls its cause harm.</summary>
+    public required Hue Hue { get; set; }
 
-    public string Label => Text is null ? "empty" : Words.Text(Text);
+    /// <summary>Gets the periods in which another replica had something newer.</summary>
+    public List<Period> Stale { get; } = [];
 
-    public bool IsStaleAt(TimeSpan time) => StaleFrom <= time;
+    /// <summary>Gets the run's first long texts, from which this one's label must differ.</summary>
+    public required List<string> LongTexts { get; init; }
+
+    public string? Value => State.Value is "" ? null : State.Value;
+
+    public string Label => field ??= Text is null ? "empty" : Words.Text(Text, LongTexts);
+
+    public bool IsStaleAt(TimeSpan time) => Stale.Exists(period => period.From <= time && time <= period.To);
 }
 
 /// <summary>What each node held during a whole run, and when its value was out of date.</summary>
 internal sealed class Holdings
 {
+    private const int MaxLongTexts = 100;
+
+    private readonly List<string> _longTexts = [];
     private readonly Dictionary<string, List<Holding>> _byNode = new(StringComparer.Ordinal);
     private readonly Dictionary<long, (Holding Before, Holding After)> _byCause = [];
     private readonly Dictionary<string, Holding> _first = new(StringComparer.Ordinal);
-    private readonly HashSet<string> _replicas = new(StringComparer.Ordinal);
 
-    public Holdings(IEnumerable<StateChange> changes, Func<string, int>? colorOf)
+    public Holdings(Trace trace, Func<string, int>? colorOf)
     {
-        foreach (var (at, node, state, cause) in changes)
-        {
-            if (!_byNode.TryGetValue(node, out var held))
-                _byNode[node] = held = [];
-            var text = Words.WholeState(state);
-            if (held is [.., var last] && last.Text == text)
-                continue;
-            held.Add(new Holding(node, text, HueOf(state, text, colorOf), at));
-            if (text is not null)
-                _first.TryAdd(text, held[^1]);
-            if (held is [.., var before, var after])
-                (before.To, _byCause[cause]) = (at, (before, after));
-            if (state.IsReplica)
-                _replicas.Add(node);
-        }
-
-        MarkStale();
+        foreach (var change in trace.States)
+            Add(change, colorOf);
+        Calls = new StoreCalls(trace);
+        Freshness = new Freshness(trace, Calls);
+        foreach (var (node, held) in _byNode)
+            MarkStale(held, Freshness.StalePeriods(node));
     }
+
+    public StoreCalls Calls { get; }
+
+    public Freshness Freshness { get; }
+
+    /// <summary>Gets the changes that no event caused, which are those of restarts.</summary>
+    public List<(Holding Before, Holding After)> Restarts { get; } = [];
 
     public bool Has(string node) => _byNode.ContainsKey(node);
 
-    public bool IsReplica(string node) => _replicas.Contains(node);
-
     /// <summary>Says whether no node had this value before.</summary>
-    public bool IsFirst(Holding held) => held.Text is not null && ReferenceEquals(_first[held.Text], held);
+    public bool IsFirst(Holding held) => held.Value is { } value && ReferenceEquals(_first[value], held);
 
     public IReadOnlyList<Holding> Of(string node) => _byNode.GetValueOrDefault(node) ?? [];
 
@@ -75,35 +79,46 @@ internal sealed class Holdings
     public (Holding Before, Holding After)? ChangeBy(TraceEvent? handled) =>
         handled is { } cause && _byCause.TryGetValue(cause.Id, out var change) ? change : null;
 
-    private Hue HueOf(NodeState state, string? text, Func<string, int>? colorOf)
+    private static void MarkStale(List<Holding> held, List<Period> periods)
     {
-        if (state.Term is { } term)
-            return Hue.OfVersion(term - 1);
-        if (text is null)
-            return Hue.Empty;
-        return _first.GetValueOrDefault(text)?.Hue ?? Hue.OfVersion(colorOf?.Invoke(text) ?? _first.Count);
-    }
-
-    // A value is out of date once a replica has replaced it with a value that appeared later. If replicas replace two
-    // values with each other, as in a race, neither is newer. A value that one replica holds twice has no clear age.
-    private void MarkStale()
-    {
-        var values = _replicas.Select(node => _byNode[node].FindAll(held => held.Text is not null)).ToList();
-        var repeated = values.SelectMany(held => held.CountBy(one => one.Text!))
-            .Where(count => count.Value > 1).Select(count => count.Key).ToHashSet(StringComparer.Ordinal);
-        var steps = values
-            .SelectMany(held => held.Zip(held.Skip(1), (old, next) => (Old: old.Text!, New: next.Text!, next.From)))
-            .ToList();
-        var pairs = steps.Select(step => (step.Old, step.New)).ToHashSet();
-        var replacedAt = steps
-            .Where(step => _first[step.New].From > _first[step.Old].From && !pairs.Contains((step.New, step.Old)))
-            .Where(step => !repeated.Contains(step.Old))
-            .GroupBy(step => step.Old)
-            .ToDictionary(same => same.Key, same => same.Min(step => step.From), StringComparer.Ordinal);
-        foreach (var held in values.SelectMany(held => held))
+        var first = 0;
+        foreach (var (from, to) in periods)
         {
-            if (replacedAt.TryGetValue(held.Text!, out var time) && time < held.To)
-                held.StaleFrom = time > held.From ? time : held.From;
+            while (held[first].To <= from)
+                first++;
+            for (var i = first; i < held.Count && held[i].From < to; i++)
+                held[i].Stale.Add(new(from > held[i].From ? from : held[i].From, to < held[i].To ? to : held[i].To));
         }
     }
+
+    private void Add(StateChange change, Func<string, int>? colorOf)
+    {
+        var (at, node, state, cause) = change;
+        if (!_byNode.TryGetValue(node, out var held))
+            _byNode[node] = held = [];
+        var (text, before) = (Words.WholeState(state), held.LastOrDefault());
+        if (before is not null && before.Text == text)
+            return;
+        var after = new Holding(node, state, text, at) { Hue = HueOf(state, text, colorOf), LongTexts = _longTexts };
+        if (text?.Length > Words.MaxValue && _longTexts.Count < MaxLongTexts)
+            _longTexts.Add(text);
+        held.Add(after);
+        if (after.Value is { } value)
+            _first.TryAdd(value, after);
+        if (before is null)
+            return;
+        before.To = at;
+        if (cause == 0)
+            Restarts.Add((before, after));
+        else
+            _byCause[cause] = (before, after);
+    }
+
+    private Hue HueOf(NodeState state, string? text, Func<string, int>? colorOf) => state switch
+    {
+        { Term: { } term } => Hue.OfVersion(term - 1),
+        _ when text is not null && colorOf is not null => Hue.OfVersion(colorOf(text)),
+        { Value: [_, ..] value } => _first.GetValueOrDefault(value)?.Hue ?? Hue.OfVersion(_first.Count),
+        _ => Hue.Empty,
+    };
 }

@@ -3,6 +3,9 @@ using Fundamentals.Tracing;
 
 namespace Fundamentals.Charts.Diagrams;
 
+/// <summary>An author's sentence about an event, and whether the event is harm.</summary>
+internal sealed record Explanation(string Text, bool IsHarm);
+
 /// <summary>One message in a lifelines diagram, and what it did.</summary>
 /// <param name="Flight">Its journey.</param>
 /// <param name="Change">What it changed at the receiver, if anything.</param>
@@ -22,6 +25,15 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     /// <summary>Gets a value indicating whether it's a one-way message that left a receiver's state as it was.</summary>
     public bool HasNoEffect { get; init; }
 
+    /// <summary>Gets the author's sentence about it, if there is one.</summary>
+    public Explanation? Why { get; init; }
+
+    /// <summary>Gets a value indicating whether it gives a client a value that was out of date when it asked.</summary>
+    public bool IsStaleResponse { get; init; }
+
+    /// <summary>Gets a value indicating whether it's drawn in red.</summary>
+    public bool IsHarm { get; init; }
+
     public Message Message => Flight.Message;
 
     public TimeSpan Sent => Flight.Sent.At;
@@ -30,12 +42,11 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
 
     public bool IsLost => Flight.Dropped is not null;
 
-    public bool IsStaleResponse => Flight.Arrived && Carries?.IsStaleAt(Sent) == true;
-
     public bool IsDecisive =>
         IsEmphasized ?? (!IsRoutine && (Change is not null || IsLost || IsStaleResponse || HasNoEffect));
 
-    public Hue Hue => Change?.After.Hue is { } hue && hue != Hue.Empty ? hue : Carries?.Hue ?? Hue.Neutral;
+    public Hue Hue => Why is { IsHarm: true } ? Hue.Fault
+        : Change?.After.Hue is { } hue && hue != Hue.Empty ? hue : Carries?.Hue ?? Hue.Neutral;
 
     public string Label => field ??= Words.Body(Message);
 }

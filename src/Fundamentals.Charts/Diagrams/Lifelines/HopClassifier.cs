@@ -6,41 +6,78 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>Finds which messages matter from what they did, so that it works for any protocol.</summary>
 internal sealed class HopClassifier(List<Flight> flights, Trace trace, Holdings holdings, LifelineOptions options)
 {
-    // A type of message between nodes that is sent more often than this is background traffic.
+    // A kind of message that is sent more often than this is background traffic.
     private const int RoutineCount = 6;
 
     private readonly HashSet<string> _nodes = [.. trace.Nodes];
     private readonly HashSet<long> _causesOfSends = [.. flights.Select(flight => flight.Sent.Cause)];
-    private readonly HashSet<(string Value, string To)> _lostNews = [];
+    private readonly HashSet<Kind> _lostNews = [];
+    private readonly Dictionary<Kind, int> _counts = [];
+    private readonly Dictionary<long, Flight> _requests = [];
+    private readonly HashSet<Flight> _parallelRequests = new(ReferenceEqualityComparer.Instance);
 
     public List<Hop> Classify()
     {
-        var counts = flights.Where(IsBetweenNodes).CountBy(flight => flight.Message.Body.GetType()).ToDictionary();
-        return flights.ConvertAll(flight =>
-        {
-            var (message, change) = (flight.Message, flight.Arrived ? holdings.ChangeBy(flight.End) : null);
-            var held = holdings.IsReplica(message.From) ? holdings.At(message.From, flight.Sent.At) : null;
-            var carries = held?.Text is not null
-                && (IsBetweenNodes(flight) ? IsFirstLostNews(flight, held) : Returns(message, held.Text));
-            var isEmphasized = options.Emphasize?.Invoke(message);
-            var isRoutine = options.Routine?.Invoke(message)
-                ?? (IsBetweenNodes(flight) && change is null && !carries
-                    && counts[message.Body.GetType()] > RoutineCount);
-            return new Hop(flight, change)
-            {
-                IsBetweenNodes = IsBetweenNodes(flight),
-                IsEmphasized = isEmphasized,
-                IsRoutine = isRoutine && isEmphasized != true,
-                Carries = carries ? held : null,
-                HasNoEffect = change is null && IsCommand(flight),
-            };
-        });
+        foreach (var flight in flights)
+            _counts[KindOf(flight)] = _counts.GetValueOrDefault(KindOf(flight)) + 1;
+
+        FindRequests();
+        return flights.ConvertAll(Classify);
     }
 
-    // A store describes itself as "key = value", and responds with the value alone.
-    private static bool Returns(Message response, string held) =>
-        Message.LabelOf(response.Body) is var label
-        && (held == label || held.Split(" = ") is [_, var value] && value == label);
+    // A filtered trace may have left out a response's request.
+    private void FindRequests()
+    {
+        var latest = new Dictionary<string, Flight>(StringComparer.Ordinal);
+        foreach (var sent in trace.Whole.Events)
+        {
+            if (sent is not { Kind: TraceKind.Send, Message: { Request: > 0 } message } || _nodes.Contains(message.From))
+                continue;
+            var request = _requests[message.Request] = new Flight(message, sent, End: null);
+            if (latest.TryGetValue(message.From, out var previous) && previous.Sent.At == sent.At)
+                _parallelRequests.UnionWith([previous, request]);
+            latest[message.From] = request;
+        }
+    }
+
+    private Hop Classify(Flight flight)
+    {
+        var (message, change) = (flight.Message, flight.Arrived ? holdings.ChangeBy(flight.End) : null);
+        var held = holdings.At(message.From, flight.Sent.At) is { State.IsReplica: true } copy ? copy : null;
+        var carries = held is not null && (IsBetweenNodes(flight) ? IsFirstLostNews(flight, held) : Returns(message, held));
+        var request = flight.Arrived && !_nodes.Contains(message.To) ? _requests.GetValueOrDefault(message.Request) : null;
+        var isStale = request is not null && (holdings.Calls.IsStale(message)
+            ?? (carries && held!.IsStaleAt(request.Sent.At) && held.IsStaleAt(flight.Sent.At)));
+        var why = options.Explanation(flight.End) ?? options.Explanation(flight.Sent);
+        var isEmphasized = why is not null ? true : options.Emphasize?.Invoke(message) ?? (options.IsChosen ? false : null);
+        var isRoutine = options.Routine?.Invoke(message) ?? (change is null && !isStale && _counts[KindOf(flight)] > RoutineCount
+            && (IsBetweenNodes(flight) ? !carries : !options.IsChosen));
+        if (why is { IsHarm: true } && change is var (_, after))
+            after.Hue = Hue.Fault;
+        return new Hop(flight, change)
+        {
+            IsBetweenNodes = IsBetweenNodes(flight),
+            IsEmphasized = isEmphasized,
+            IsRoutine = isRoutine && isEmphasized != true,
+            Carries = carries ? held : null,
+            HasNoEffect = change is null && IsCommand(flight),
+            Why = why,
+            IsStaleResponse = isStale,
+
+            // A client that asks several replicas at once expects some of them to be behind.
+            IsHarm = why?.IsHarm ?? (isStale && !_parallelRequests.Contains(request!)),
+        };
+    }
+
+    // The response is the replica's value, or a record with that value in it.
+    private static bool Returns(Message response, Holding held) => held.State.Store is null && held.Value is { } value
+        && (Message.LabelOf(response.Body) == value || (response.Body is not string
+            && BodyContents.Of(response.Body).Exists(part => part is string text && text == value)));
+
+    // Between nodes, all messages of a type are alike. A client's are only if it keeps sending or getting the same one.
+    private Kind KindOf(Flight flight) => IsBetweenNodes(flight)
+        ? new(null, null, flight.Message.Body.GetType())
+        : new(flight.Message.From, flight.Message.To, flight.Message.Body);
 
     private bool IsBetweenNodes(Flight flight) =>
         _nodes.Contains(flight.Message.From) && _nodes.Contains(flight.Message.To);
@@ -50,8 +87,10 @@ internal sealed class HopClassifier(List<Flight> flights, Trace trace, Holdings 
         && !_nodes.Contains(flight.Message.From) && holdings.Has(flight.Message.To) && !_causesOfSends.Contains(end.Id);
 
     // Of all the messages that never reach a replica, the one that matters is the first from a sender with newer data.
-    private bool IsFirstLostNews(Flight flight, Holding held) => flight.Dropped is not null
+    private bool IsFirstLostNews(Flight flight, Holding held) => flight.Dropped is not null && held.Value is not null
         && holdings.At(flight.Message.To, flight.Sent.At) is { } theirs
-        && theirs.From < held.From && theirs.Text != held.Text
-        && _lostNews.Add((held.Text!, flight.Message.To));
+        && theirs.From < held.From && theirs.Value != held.Value
+        && _lostNews.Add(new(null, flight.Message.To, held.Value));
+
+    private sealed record Kind(string? From, string? To, object Body);
 }

@@ -8,6 +8,9 @@ internal sealed record Chip(string Text, Hue? Hue, int Number = 0)
     /// <summary>Gets what identifies the text in a list, if there's no room for it in the picture.</summary>
     public string Owner { get; init; } = "";
 
+    /// <summary>Gets the event that it labels, if the stepper can stop there.</summary>
+    public object? Subject { get; init; }
+
     /// <summary>Gets a value indicating whether it takes the first free place, even one that covers arrows.</summary>
     public bool StaysClose { get; init; }
 
@@ -40,19 +43,37 @@ internal sealed class Labels(Box area)
     public void Place(Chip chip, IEnumerable<Spot> centers)
     {
         var width = chip.Width;
-        var free = centers
-            .Select(center => new Box(center.X - (width / 2), center.Y - (Chip.Height / 2), width, Chip.Height))
-            .Where(IsFree).ToList();
-        if (free.Count == 0)
+        var (best, fewest) = (default(Box), int.MaxValue);
+        foreach (var center in centers)
         {
-            Unplaced.Add(chip);
+            var box = Geometry.Around(center, width, Chip.Height);
+            if (!IsFree(box))
+                continue;
+            var covered = chip.StaysClose ? 0 : Arrows.Count(arrow => Crosses(arrow, box));
+            (best, fewest) = covered < fewest ? (box, covered) : (best, fewest);
+
+            // A message's label always covers its own arrow.
+            if (fewest <= 1)
+                break;
+        }
+
+        if (fewest == int.MaxValue)
+        {
+            // Its sentence still needs the number.
+            if (chip is { Number: > 0, Text: not "" })
+                Place(chip with { Text = "", Hue = null }, centers);
+            if (chip.Text is not "")
+                Unplaced.Add(chip);
             return;
         }
 
-        var best = chip.StaysClose ? free[0] : free.MinBy(box => Arrows.Count(arrow => Crosses(arrow, box)));
         Avoid(best);
         _placed.Add((chip, best));
     }
+
+    /// <summary>Finds where an event's label went, if there was room for it.</summary>
+    public Box? Of(object subject) =>
+        _placed.FindIndex(label => ReferenceEquals(label.Chip.Subject, subject)) is >= 0 and var i ? _placed[i].Box : null;
 
     public void Draw(Canvas canvas)
     {
@@ -60,11 +81,13 @@ internal sealed class Labels(Box area)
         {
             var y = box.Top + (box.Height / 2);
             var body = box with { Left = box.Left + chip.BadgeWidth, Width = box.Width - chip.BadgeWidth };
+            if (chip.Number > 0)
+                canvas.Badge(new(box.Left + (Canvas.BadgeSize / 2), y), chip.Number);
+            if (chip.Text is "")
+                continue;
             canvas.Rectangle(body, chip.Hue?.Fill ?? Ink.Paper, chip.Hue?.Line, radius: 6);
             var ink = chip.Hue is null ? Ink.Quiet : chip.Hue == Hue.Fault ? Hue.Fault.Line : Ink.Text;
             canvas.CenteredText(new(body.Left + (body.Width / 2), y), chip.Text, chip.Font, ink);
-            if (chip.Number > 0)
-                canvas.Badge(new(box.Left + (Canvas.BadgeSize / 2), y), chip.Number);
         }
     }
 

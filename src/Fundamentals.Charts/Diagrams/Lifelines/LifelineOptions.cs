@@ -1,21 +1,41 @@
+using Fundamentals.Charts.Diagrams;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Charts;
 
-/// <summary>Options for <see cref="Lifelines"/>. Whatever you choose, the sentences still come from the run.</summary>
+/// <summary>Options for <see cref="Lifelines"/>.</summary>
 public sealed record LifelineOptions
 {
     /// <summary>Gets whether distance means duration. Default: false, so time is spaced by events.</summary>
     public bool ToScale { get; init; }
 
     /// <summary>
-    /// Gets which messages are bold and numbered, up to six moments including faults. Default: those that matter most
+    /// Gets a function that says why an event matters, or returns null for the others. Each sentence is numbered at its
+    /// message, timer, note or fault, and appears only if that event is in the picture. Default: none.
+    /// </summary>
+    /// <example><c>Explain = e => e is { Kind: TraceKind.Drop, Message.Body: Copy } ? "Nothing resends it." : null</c></example>
+    public Func<TraceEvent, string?>? Explain { get; init; }
+
+    /// <summary>Gets the same for events that do harm, which are drawn in red with what they store. Default: none.</summary>
+    public Func<TraceEvent, string?>? ExplainHarm { get; init; }
+
+    /// <summary>
+    /// Gets the last line. Compute it from the run. Default: null, for a line that says so if a node threw
+    /// or the replicas differ.
+    /// </summary>
+    public string? Verdict { get; init; }
+
+    /// <summary>Gets whether <see cref="Verdict"/> is red. Default: false.</summary>
+    public bool IsFailure { get; init; }
+
+    /// <summary>
+    /// Gets which messages are bold and numbered, up to eight moments including faults. Default: those that matter most
     /// by their effect, such as a stale response or a new value.
     /// </summary>
     public Func<Message, bool>? Emphasize { get; init; }
 
     /// <summary>
-    /// Gets which messages are faint and unlabeled. Default: frequent messages between nodes that change nothing.
+    /// Gets which messages are faint and unlabeled. Default: frequent messages that change nothing.
     /// </summary>
     public Func<Message, bool>? Routine { get; init; }
 
@@ -33,6 +53,16 @@ public sealed record LifelineOptions
 
     /// <summary>Gets the periods to mark on the lines, such as leases. Default: none.</summary>
     public IReadOnlyList<LifelinePeriod> Periods { get; init; } = [];
+
+    /// <summary>Gets a value indicating whether the author, not the diagram, chooses the numbered moments.</summary>
+    internal bool IsChosen => Emphasize is not null || Explain is not null || ExplainHarm is not null;
+
+    internal Explanation? Explanation(TraceEvent? happened) => happened switch
+    {
+        { } known when ExplainHarm?.Invoke(known) is [_, ..] harm => new(Font.Clean(harm, 300), IsHarm: true),
+        { } known when Explain?.Invoke(known) is [_, ..] why => new(Font.Clean(why, 300), IsHarm: false),
+        _ => null,
+    };
 }
 
 /// <summary>A lease, a wait or any other period, drawn as a bracket along one line.</summary>

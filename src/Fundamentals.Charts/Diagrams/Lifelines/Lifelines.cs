@@ -7,7 +7,8 @@ namespace Fundamentals.Charts;
 /// <remarks>
 /// Call <see cref="Simulation.RecordState"/> before the run to see the state of nodes that implement
 /// <see cref="IHasState"/>. Messages that change a state are bold, and routine ones are faint. The numbered sentences
-/// come from the run, so they stay true when you change it. A long run is cut short, and the diagram says so.
+/// come from the run, so they stay true when you change it. Of a long run, it shows the part around the first
+/// stale response or fault, and says so.
 /// </remarks>
 public static class Lifelines
 {
@@ -30,17 +31,17 @@ public static class Lifelines
         options ??= new();
         if (options.Periods.FirstOrDefault(period => period.To < period.From) is { } backward)
             throw new ArgumentException($"The period '{backward.Label}' ends before it begins.", nameof(options));
-        if (options.Periods.FirstOrDefault(period => !HasLine(trace.Whole, period.Line)) is { } stray)
+        if (options.Periods.FirstOrDefault(period => !trace.Names.Contains(period.Line)) is { } stray)
         {
             throw new ArgumentException(
                 $"The period '{stray.Label}' is on '{stray.Line}', but no node or client of that name is in the trace.",
                 nameof(options));
         }
 
-        var scene = Scene.Of(trace, options);
+        var whole = Scene.Of(trace, options);
         for (var limit = MaxMessages; ; limit = limit * 3 / 4)
         {
-            scene = scene.Shortened(limit);
+            var scene = whole.Shortened(limit);
             var axes = options.ToScale || limit == 1
                 ? [TimeAxis.ToScale(scene)]
                 : Spacings.Select(spacing => TimeAxis.ByEvents(scene, spacing)).TakeWhile(axis => axis.Fits);
@@ -56,7 +57,4 @@ public static class Lifelines
                 return drawing.Finish();
         }
     }
-
-    private static bool HasLine(Trace trace, string name) =>
-        trace.Nodes.Contains(name) || trace.Events.Any(happened => happened.Node == name);
 }

@@ -1,10 +1,8 @@
+using Fundamentals.Faults;
 using Fundamentals.Simulator;
 using Fundamentals.Tracing;
 
 namespace Fundamentals.Charts.Diagrams;
-
-/// <summary>A note or a timeout on one line.</summary>
-internal sealed record Remark(string Line, TimeSpan At, string Text);
 
 /// <summary>What a lifelines diagram shows of a trace, before any of it has a position.</summary>
 /// <param name="Trace">The trace.</param>
@@ -16,7 +14,7 @@ internal sealed record Scene(
     Trace Trace, List<string> Lines, Holdings Holdings, List<Hop> Hops, List<Remark> Remarks)
 {
     private const int MaxLines = 10;
-    private const int MaxRoutine = 200;
+    private const int MaxRoutine = 90;
 
     public TimeSpan From { get; private init; }
 
@@ -31,6 +29,14 @@ internal sealed record Scene(
     /// <summary>Gets a value indicating whether the run goes on after <see cref="To"/>.</summary>
     public bool IsCutShort { get; private init; }
 
+    /// <summary>Gets a value indicating whether the run begins before <see cref="From"/>.</summary>
+    public bool StartsLate { get; private init; }
+
+    public LifelineOptions Options { get; private init; } = null!;
+
+    /// <summary>Gets what made the run fail, if it did and the scene includes its end.</summary>
+    public string? Failure => Trace.Whole is { Failure: { } failure, Events: [.., var last] } && To >= last.At ? failure : null;
+
     public IReadOnlyList<FaultSpan> Faults { get; private init; } = [];
 
     public List<LifelinePeriod> Periods { get; private init; } = [];
@@ -38,13 +44,13 @@ internal sealed record Scene(
     public static Scene Of(Trace trace, LifelineOptions options)
     {
         var flights = Flights.Of(trace);
-        var holdings = new Holdings(trace.States, options.ColorOf);
-        var remarks = trace.Events.Select(RemarkOf).OfType<Remark>().ToList();
+        var holdings = new Holdings(trace, options.ColorOf);
+        var remarks = Diagrams.Remarks.Of(trace, holdings, options);
         var active = flights.SelectMany(flight => (string[])[flight.Message.From, flight.Message.To])
             .Concat(remarks.Select(remark => remark.Line))
             .Concat(ReferenceEquals(trace, trace.Whole) ? trace.Nodes : options.Order.Intersect(trace.Nodes))
             .Distinct().ToList();
-        var arranged = Arrange([.. active.Take(MaxLines)], trace, flights);
+        var arranged = Arrange(Choose(active, trace, flights, holdings), trace, flights);
         var lines = options.Order.Intersect(arranged).Union(arranged).ToList();
         var drawn = flights.Where(flight => flight.Message is var message
             && message.From != message.To && lines.Contains(message.From) && lines.Contains(message.To));
@@ -57,39 +63,22 @@ internal sealed record Scene(
         {
             From = from,
             To = to,
-            OmittedLines = [.. active.Skip(MaxLines)],
+            Options = options,
+            OmittedLines = [.. active.Except(lines)],
             OmittedMessages = flights.Count - hops.Count,
             Faults = FaultSpan.Of(trace.Whole.Events, from, to),
             Periods = [.. periods.OrderBy(period => period.From)],
         };
     }
 
-    /// <summary>Ends the scene early if it has too many messages, notes, faults, periods or bars on a line.</summary>
+    /// <summary>
+    /// Keeps so many messages, notes, faults, periods and bars on a line. They're the first ones, unless that would leave
+    /// out the first harm, the end of a failed run or else the first fault.
+    /// </summary>
     public Scene Shortened(int limit)
     {
-        IEnumerable<TimeSpan>[] series =
-        [
-            Hops.Where(hop => !hop.IsRoutine).Select(hop => hop.Sent),
-            Remarks.Select(remark => remark.At),
-            Faults.Select(fault => fault.From),
-            Periods.Select(period => period.From),
-            .. Lines.Select(line => Bars(line).Select(held => held.From)),
-        ];
-        var to = series.SelectMany(times => times.Skip(limit).Take(1)).Append(To).Min();
-        to = to < From ? From : to;
-        var hops = Hops.Where(hop => !hop.IsRoutine).Take(limit)
-            .Concat(Hops.Where(hop => hop.IsRoutine).Take(MaxRoutine))
-            .Where(hop => hop.Sent <= to).OrderBy(hop => hop.Flight.Sent.Id).ToList();
-        return this with
-        {
-            To = to,
-            Hops = hops,
-            Remarks = [.. Remarks.Where(remark => remark.At <= to).Take(limit)],
-            Faults = [.. Faults.Where(fault => fault.From <= to).Take(limit)],
-            Periods = [.. Periods.Where(period => period.From <= to).Take(limit)],
-            OmittedMessages = OmittedMessages + Hops.Count - hops.Count,
-            IsCutShort = IsCutShort || to < To,
-        };
+        var start = Window(From, limit);
+        return start.To == To ? start : Focus(limit, start);
     }
 
     /// <summary>Lists what a line holds during the scene. A value that lasted no time has no bar.</summary>
@@ -104,13 +93,75 @@ internal sealed record Scene(
         !other.IsRoutine && other.Flight.Sent.Id < hop.Flight.Sent.Id
         && other.Sent == hop.Sent && other.Label == hop.Label);
 
-    private static Remark? RemarkOf(TraceEvent happened) => happened switch
+    /// <summary>Explains a fault, if the author has a sentence for it.</summary>
+    public Explanation? Why(FaultSpan span) => !Options.IsChosen ? null : Options.Explanation(Trace.Whole.Events.First(
+        happened => happened.At == span.Begin && happened.Detail is FaultChange { Begins: true } change && change.Fault == span.Fault));
+
+    private Scene Focus(int limit, Scene start)
     {
-        { Kind: TraceKind.Note, Detail: not Client.Done } =>
-            new(happened.Node, happened.At, Words.Text($"{happened.Detail}")),
-        { Kind: TraceKind.Timeout } => new(happened.Node, happened.At, "times out"),
-        _ => null,
-    };
+        var harm = Hops.Where(hop => hop.IsHarm).Select(hop => (TimeSpan?)hop.Ended)
+            .Concat(Remarks.Where(remark => remark.Why is { IsHarm: true }).Select(remark => (TimeSpan?)remark.At)).Min()
+            ?? (Options.IsFailure || Failure is not null ? To : null);
+        if ((harm ?? Faults.FirstOrDefault(fault => fault.Begin >= From)?.Begin) is not { } focus)
+            return start;
+
+        // What leads up to harm matters most, and so does what follows a fault.
+        var lead = harm is null ? limit / 4 : limit * 3 / 4;
+        var earliest = Series().SelectMany(times => times.Where(time => time < focus).Reverse().Skip(lead).Take(1))
+            .Select(time => time + TimeSpan.FromTicks(1)).Append(From).Max();
+        if (earliest == From || (harm is not null && start.To >= focus))
+            return start;
+        return Window(Series().SelectMany(times => times).Where(time => time >= earliest).Append(focus).Min(), limit);
+    }
+
+    private IEnumerable<TimeSpan>[] Series() =>
+    [
+        Hops.Where(hop => !hop.IsRoutine).Select(hop => hop.Sent),
+        Remarks.Select(remark => remark.At),
+        Faults.Select(fault => fault.From),
+        Periods.Select(period => period.From),
+        .. Lines.Select(line => Bars(line).Select(held => held.From)),
+    ];
+
+    private Scene Window(TimeSpan from, int limit)
+    {
+        var isLate = from > From;
+        var to = Series().SelectMany(times => times.Where(time => !isLate || time >= from).Skip(limit).Take(1)).Append(To).Min();
+        to = to < from ? from : to;
+        var sent = Hops.FindAll(hop => hop.Sent <= to && (!isLate || hop.Sent >= from));
+        var routine = sent.FindAll(hop => hop.IsRoutine);
+        var hops = sent.Where(hop => !hop.IsRoutine).Take(limit)
+            .Concat(routine.Where((_, i) => i % ((routine.Count / MaxRoutine) + 1) == 0))
+            .OrderBy(hop => hop.Flight.Sent.Id).ToList();
+        return this with
+        {
+            From = from,
+            To = to,
+            Hops = hops,
+            Remarks = [.. Remarks.Where(remark => remark.At >= from && remark.At <= to).Take(limit)],
+            Faults = [.. Faults.Where(fault => fault.To >= from && fault.From <= to).TakeLast(limit)],
+            Periods = [.. Periods.Where(period => period.To >= from && period.From <= to).Take(limit)],
+            OmittedMessages = OmittedMessages + Hops.Count - hops.Count,
+            IsCutShort = to < To,
+            StartsLate = isLate,
+        };
+    }
+
+    // If there are too many, the lines go to the first stale read and the first faults, and then to whatever those talk to.
+    private static List<string> Choose(List<string> active, Trace trace, IReadOnlyList<Flight> flights, Holdings holdings)
+    {
+        if (active.Count <= MaxLines)
+            return active;
+        var messages = flights.Select(flight => flight.Message).ToList();
+        var involved = messages.Where(message => holdings.Calls.IsStale(message) == true).Take(1).SelectMany(Ends)
+            .Concat(Barriers.Victims(trace.Events.Select(happened => (happened.Detail as FaultChange)?.Fault).OfType<Fault>()))
+            .Intersect(active).Take(MaxLines / 2).ToList();
+        var chosen = involved.Concat(messages.Where(message => Ends(message).Any(involved.Contains)).SelectMany(Ends))
+            .Union(active).Take(MaxLines).ToHashSet();
+        return active.FindAll(chosen.Contains);
+
+        static string[] Ends(Message message) => [message.From, message.To];
+    }
 
     // Each client goes above or below the nodes, whichever is closer to the first node that it calls. If they all
     // call the same one, they alternate.

@@ -7,7 +7,10 @@ internal static class SceneText
 
     public static string HowToRead(Scene scene) =>
         (scene.Lines.Exists(scene.Holdings.Has) ? "Each bar shows what a node holds." : "Each arrow is a message.")
+        + (scene.Lines.SelectMany(scene.Bars).Any(held => held.Stale.Exists(stale => stale.From <= scene.To && stale.To > scene.From))
+            ? " Stripes mean out of date." : "")
         + (scene.Hops.Exists(hop => hop.IsRoutine) ? " Faint arrows are routine messages." : "")
+        + (scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop)) ? " Dashed lines are in flight." : "")
         + (scene.Hops.Exists(scene.IsRepeat) ? " Identical messages share a label." : "");
 
     /// <summary>Says what the picture leaves out.</summary>
@@ -28,8 +31,10 @@ internal static class SceneText
 
         if (scene.OmittedMessages > 0)
             yield return $"Not shown: {Numbers.Of(scene.OmittedMessages, "message")}.";
+        if (scene.StartsLate)
+            yield return $"Not shown: the run before {Words.Time(scene.From)}.";
         if (scene.IsCutShort)
-            yield return $"The run continues after {Words.Time(scene.To)}. Choose a part with trace.Between(from, to).";
+            yield return $"The run continues after {Words.Time(scene.To)}. Choose a shorter part with trace.Between(from, to).";
     }
 
     public static string AltText(Scene scene, string title, List<Callout> callouts)
@@ -47,7 +52,7 @@ internal static class SceneText
             $"{Font.Clean(title, 200).TrimEnd('.')}.",
             $"Lifelines of {Numbers.List(scene.Lines.ConvertAll(Words.Name))}.",
             .. callouts.Select((callout, index) => $"({index + 1}) {callout.Text}"),
-            Callouts.Disagreement(scene),
+            Callouts.Verdict(scene)?.Text,
             .. scene.Lines.Select(line => Listed($"{Words.Name(line)} holds", scene.Bars(line).Select(Describe))),
             Listed("Periods", periods),
             Listed("Notes", remarks),
@@ -57,7 +62,8 @@ internal static class SceneText
         return string.Join('\n', sentences.OfType<string>());
 
         string Describe(Holding held) => $"{held.Label} from {Words.Time(held.From)}"
-            + (held.StaleFrom is { } stale && stale <= scene.To ? $" (out of date from {Words.Time(stale)})" : "");
+            + string.Concat(held.Stale.Where(stale => stale.From <= scene.To).Select(stale =>
+                $" (out of date from {Words.Time(stale.From)}{(stale.To < held.To ? $" to {Words.Time(stale.To)}" : "")})"));
     }
 
     private static string? Listed(string heading, IEnumerable<string> items) =>

@@ -90,7 +90,7 @@ internal sealed class TimeAxis
     {
         foreach (var held in scene.Lines.SelectMany(scene.Bars))
             yield return (held.From <= scene.From ? TimeSpan.MinValue : held.From, held.To, Width(held.Label));
-        foreach (var (line, at, text) in scene.Remarks)
+        foreach (var (line, at, text, _) in scene.Remarks)
         {
             var next = scene.Hops.Where(hop => hop.Message.To == line).Select(hop => hop.Ended)
                 .Concat(scene.Remarks.Where(remark => remark.Line == line).Select(remark => remark.At))

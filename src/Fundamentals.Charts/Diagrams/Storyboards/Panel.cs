@@ -59,12 +59,17 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
     {
         var before = earlier?.Faults ?? [];
         var sentences = before.Except(Faults).Select(Ended)
-            .Concat(Faults.Except(before).Select(Words.Sentence))
+            .Concat(Faults.Except(before).Select(Begun))
             .Concat(Nodes.SelectMany((node, row) => Changes(Words.Name(node.Name), earlier?.Nodes[row].State, node.State)))
             .ToList();
         var more = sentences.Count > MaxSentences ? $" ({Numbers.Of(sentences.Count - MaxSentences, "more change")})" : "";
         return string.Join(' ', sentences.Take(MaxSentences)) + more;
     }
+
+    // A panel doesn't know in which order things happened since the one before.
+    private static string Begun(Fault fault) => fault.Kind is FaultKind.Crash or FaultKind.Pause
+        ? $"{Words.Name(fault.Nodes[0])} is {Words.Label(fault)}."
+        : Words.Sentence(fault);
 
     private static string Ended(Fault fault) => fault.Kind switch
     {
@@ -76,14 +81,16 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
     private static IEnumerable<string> Changes(string name, NodeState? before, NodeState now)
     {
         var leads = now.Role == "leader";
+        if (before?.Log.FirstOrDefault(old => now.Log.Any(entry => entry.Index == old.Index && entry.Term != old.Term)) is { } lost)
+            yield return $"{name} has overwritten entry {lost.Index}, so its “{Words.Text(lost.Command)}” is gone.";
         if (before is not null && leads && (before.Role, before.Term) != (now.Role, now.Term))
             yield return $"{name} has become the leader{(now.Term is { } term ? $" of term {term}" : "")}.";
         if (before?.Role == "leader" && !leads)
             yield return $"{name} is no longer a leader.";
+        else if (before is not null && !leads && now.Role is { } role && role != before.Role && now.Term is null)
+            yield return $"{name} has become {Words.Name(role)}.";
         if (before is not null && before.Value != now.Value)
-            yield return $"{name} now holds {(now.Value is null ? "nothing" : $"“{Words.Text(now.Value)}”")}.";
-        if (before?.Log.FirstOrDefault(old => now.Log.Any(entry => entry.Index == old.Index && entry.Term != old.Term)) is { } lost)
-            yield return $"{name} has overwritten entry {lost.Index}, so its “{Words.Text(lost.Command)}” is gone.";
+            yield return $"{name} now holds {(now.Value is null ? "nothing" : $"“{Words.Text(now.Value, before.Value)}”")}.";
         if (!leads || now.Log is not [.., var last] || before?.Log.Contains(last) == true)
             yield break;
         if (!last.IsCommitted)

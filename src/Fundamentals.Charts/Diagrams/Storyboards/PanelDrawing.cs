@@ -1,3 +1,4 @@
+using Fundamentals.Faults;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Charts.Diagrams;
@@ -26,6 +27,7 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
     public void Draw(int index, string caption, Box box)
     {
         var (panel, left) = (panels[index], box.Left + Inset);
+        canvas.Panel(box);
         canvas.Rectangle(box, Ink.Paper, panel.IsViolation ? Hue.Fault.Line : Ink.Faint, radius: 8);
         canvas.Badge(new(left + 10, box.Top + 22), index + 1);
         var time = Words.Time(panel.At);
@@ -50,26 +52,46 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
             else if (panel.HasLogs)
                 DrawLog(corner, state, first);
             else
-                DrawValue(corner, state.Value, state.Value is null ? Hue.Empty : Hue.OfVersion(colorOf(state.Value)));
-            if (BarrierAbove(panel, row) is { } label)
-                DrawBarrier(corner with { Y = corner.Y - (BarrierHeight / 2) - 3 }, label);
+                DrawValue(corner, ValueOf(state, panel), state.Value is null ? Hue.Empty : Hue.OfVersion(colorOf(state.Value)));
+            if (BarrierAbove(panel, row) is { } fault)
+                DrawBarrier(corner with { Y = corner.Y - (BarrierHeight / 2) - 3 }, fault, box);
         }
 
         canvas.Paragraph(new(left, box.Top + RowTop(_names.Count) + 4), width - (2 * Inset), caption, Font.Body);
     }
 
-    private string? BarrierAbove(Panel panel, int row) => panel.Faults
-        .Where(fault => Barriers.RowsBelow(fault, _names, _names).Contains(row)).Select(Words.Label).FirstOrDefault();
+    private static string? ValueOf(NodeState state, Panel panel) =>
+        state.Value is { Length: > 60 } value ? Words.Text(value, panel.Nodes.Select(node => node.State.Value)) : state.Value;
+
+    // A partition with only clients on one side separates no rows, so it's labeled above the first node that it names.
+    private Fault? BarrierAbove(Panel panel, int row) => panel.Faults.Find(fault => Barriers.IsPartial(fault, _names)
+        ? Barriers.RowsBelow(fault, _names, _names).DefaultIfEmpty(RowsOf(fault).FirstOrDefault(-1)).First() == row
+        : Barriers.RowsBelow(fault, _names, _names).Contains(row));
+
+    private IEnumerable<int> RowsOf(Fault fault) =>
+        fault.Nodes.Concat(fault.Others).Select(name => _names.IndexOf(name)).Where(row => row >= 0).Order();
 
     private double RowTop(int row) => RowsTop + (row * (CellHeight + 6))
         + (BarrierHeight * Enumerable.Range(0, row + 1).Count(at => panels.Exists(panel => BarrierAbove(panel, at) is not null)));
 
     private double CellLeft(double left, double column) => left + NameWidth + (column * CellsWidth / Columns);
 
-    private void DrawBarrier(Spot left, string label)
+    private void DrawBarrier(Spot left, Fault fault, Box box)
     {
-        canvas.Barrier(left.X + Font.Value.WidthOf(label) + 8, left.X + width - (2 * Inset), left.Y);
-        canvas.Text(left, label, Font.Value, Hue.Fault.Line);
+        if (!Barriers.IsPartial(fault, _names))
+        {
+            canvas.Barrier(left.X + Font.Value.WidthOf(Words.Label(fault)) + 8, left.X + width - (2 * Inset), left.Y);
+            canvas.Text(left, Words.Label(fault), Font.Value, Hue.Fault.Line);
+            return;
+        }
+
+        // The other nodes still reach both sides, so this is a broken link between some rows instead of a wall.
+        var x = box.Left + 6;
+        foreach (var y in RowsOf(fault).Select(row => box.Top + RowTop(row) + 13))
+            canvas.Line(new(x, y), new(x, left.Y), Hue.Fault.Line, 2);
+        canvas.Cross(left with { X = x }, 4, Hue.Fault.Line, 2.5);
+        var label = Font.Value.Fit(Words.PartialLabel(fault), width - (2 * Inset) - 4);
+        canvas.Text(left with { X = left.X + 4 }, label, Font.Value, Hue.Fault.Line);
     }
 
     private void DrawName(Spot corner, string name, NodeState state, Panel panel)

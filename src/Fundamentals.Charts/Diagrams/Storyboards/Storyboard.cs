@@ -1,5 +1,4 @@
 using Fundamentals.Charts.Diagrams;
-using Fundamentals.Faults;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Charts;
@@ -13,6 +12,7 @@ public static class Storyboard
 {
     private const int MaxMoments = 8;
     private const int MaxNodes = 7;
+    private const int MaxCaptionLength = 300;
     private const double Gap = 14;
 
     /// <summary>Draws a run at some moments, two to a row.</summary>
@@ -31,22 +31,43 @@ public static class Storyboard
         Trace trace, string title, Func<string, int>? colorOf,
         params IReadOnlyList<(TimeSpan At, string Heading)> moments)
     {
+        ArgumentNullException.ThrowIfNull(moments);
+        return WithCaptions(trace, title, [.. moments.Select(moment => new CaptionedMoment(moment.At, moment.Heading, ""))], colorOf);
+    }
+
+    /// <summary>Draws a run with your own captions, which can say why. Compute any that depend on its result.</summary>
+    /// <param name="trace">The run's trace.</param>
+    /// <param name="title">What the diagram shows.</param>
+    /// <param name="moments">One to eight moments, in order of time.</param>
+    /// <param name="colorOf">Gives a value's color, like <see cref="LifelineOptions.ColorOf"/>.</param>
+    /// <exception cref="ArgumentException">The title is empty, there's no state, or the moments are wrong.</exception>
+    public static Diagram WithCaptions(
+        Trace trace, string title, IReadOnlyList<CaptionedMoment> moments, Func<string, int>? colorOf = null)
+    {
         Validate(trace, title, moments);
         var states = trace.States.ToLookup(change => change.Node, StringComparer.Ordinal);
         var faults = FaultSpan.Of(trace.Whole.Events, TimeSpan.Zero, moments[^1].At);
 
         // With each side of the first partition together, it takes only one barrier to show it.
         var side = faults.FirstOrDefault(span => Barriers.IsBetweenNodes(span.Fault))?.Fault.Nodes ?? [];
-        var nodes = trace.Nodes.Where(states.Contains).GroupBy(side.Contains).SelectMany(group => group).ToList();
+        var all = trace.Nodes.Where(states.Contains).ToList();
+        var shown = Barriers.Victims(faults.Select(span => span.Fault)).Intersect(all).Union(all).Take(MaxNodes).ToList();
+        var nodes = all.Intersect(shown).GroupBy(side.Contains).SelectMany(group => group).Union(all).ToList();
         var panels = moments.Select(moment => new Panel(
             moment.At,
             moment.Heading,
-            [.. nodes.Select(node => (node, StateAt(states[node], moment.At)))],
-            [.. FaultsAt(faults, moment.At)])).ToList();
+            [.. nodes.Select(node => (node, StateAt(node, states[node], moment)))],
+            [.. faults.Where(span => span.Begin <= moment.At && !(span.End <= moment.At)).Select(span => span.Fault)])
+        {
+            Caption = moment.Caption is [_, ..] caption ? Font.Clean(caption, MaxCaptionLength) : null,
+            IsViolation = moment.IsFault,
+            Destroyed = moment.Destroyed,
+        }).ToList();
         var howToRead = panels.Exists(panel => panel.HasLogs)
-            ? "Each row is a node's log, colored by term. The bar marks its commit index, and later entries are dashed."
+            ? "Each row is a node's log, colored by term. The node knows that the entries before its bar are committed."
             : "Each row shows what one node holds.";
-        return Draw(title, howToRead, panels, colorOf);
+        var failure = moments[^1].At >= trace.States[^1].At ? trace.Whole.Failure : null;
+        return Draw(title, howToRead, panels, colorOf, failure);
     }
 
     /// <summary>Lists the values in the order in which they first appear, which gives each its color.</summary>
@@ -57,7 +78,8 @@ public static class Storyboard
     ];
 
     /// <summary>Draws panels that all have the same nodes.</summary>
-    internal static Diagram Draw(string title, string howToRead, List<Panel> panels, Func<string, int>? colorOf = null)
+    internal static Diagram Draw(
+        string title, string howToRead, List<Panel> panels, Func<string, int>? colorOf = null, string? failure = null)
     {
         var nodes = panels[0].Nodes.ConvertAll(node => node.Name);
         panels = panels.ConvertAll(panel => panel with { Nodes = [.. panel.Nodes.Take(MaxNodes)] });
@@ -66,6 +88,7 @@ public static class Storyboard
         var width = (canvas.Width - (2 * Canvas.Margin) - Gap) / 2;
         var sentences = new List<string> { $"{Font.Clean(title, 200).TrimEnd('.')}." };
         var drawing = new PanelDrawing(canvas, panels, width, colorOf ?? ValuesOf(panels).IndexOf);
+        var steps = new List<DiagramStep>();
         foreach (var row in panels.Index().Chunk(2))
         {
             var top = bottom + Gap;
@@ -74,29 +97,42 @@ public static class Storyboard
             var height = captions.Max(drawing.HeightOf);
             foreach (var (column, (index, panel)) in row.Index())
             {
-                drawing.Draw(index, captions[column], new(Canvas.Margin + (column * (width + Gap)), top, width, height));
+                var box = new Box(Canvas.Margin + (column * (width + Gap)), top, width, height);
+                drawing.Draw(index, captions[column], box);
+                steps.Add(new($"{Words.Text(panel.Heading)}. {captions[column]}".TrimEnd(), box.Grow(2), index + 1));
                 sentences.Add($"({index + 1}) {panel.Describe()} {captions[column]}".TrimEnd());
             }
 
             bottom = top + height;
         }
 
+        foreach (var step in steps)
+            canvas.Markers.AddStep(step with { Later = [.. steps.Skip(step.Number).Select(later => later.Mark)] });
+        if (failure is not null)
+        {
+            sentences.Add(Font.Clean(failure, MaxCaptionLength));
+            bottom = canvas.Note(bottom, sentences[^1], isVerdict: true, isHarm: true);
+        }
+
         if (nodes.Count > MaxNodes)
         {
             sentences.Add($"Not shown: {Words.List([.. nodes.Skip(MaxNodes).Select(Words.Name)])}.");
-            bottom = canvas.Paragraph(new(Canvas.Margin, bottom + 8), 2 * width, sentences[^1], Font.Small, Ink.Quiet);
+            bottom = canvas.Note(bottom, sentences[^1]);
         }
 
         return canvas.ToDiagram(bottom, string.Join('\n', sentences));
     }
 
-    private static NodeState StateAt(IEnumerable<StateChange> changes, TimeSpan time) =>
-        changes.TakeWhile(change => change.At <= time).LastOrDefault()?.State ?? new NodeState(Value: null);
+    private static NodeState StateAt(string node, IEnumerable<StateChange> changes, CaptionedMoment moment)
+    {
+        if (moment.Destroyed.Contains(node))
+            return new NodeState("destroyed");
+        var state = changes.TakeWhile(change => change.At <= moment.At).LastOrDefault()?.State ?? new NodeState(Value: null);
+        state = state.Value is "" ? state with { Value = null } : state;
+        return moment.Roles.TryGetValue(node, out var role) ? state with { Role = role } : state;
+    }
 
-    private static IEnumerable<Fault> FaultsAt(IEnumerable<FaultSpan> faults, TimeSpan time) =>
-        faults.Where(span => span.Begin <= time && !(span.End <= time)).Select(span => span.Fault);
-
-    private static void Validate(Trace trace, string title, IReadOnlyList<(TimeSpan At, string Heading)> moments)
+    private static void Validate(Trace trace, string title, IReadOnlyList<CaptionedMoment> moments)
     {
         ArgumentNullException.ThrowIfNull(trace);
         ArgumentException.ThrowIfNullOrWhiteSpace(title);

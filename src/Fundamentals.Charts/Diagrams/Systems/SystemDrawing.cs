@@ -23,11 +23,7 @@ internal sealed class SystemDrawing(SystemModel model, SystemGrid grid, Canvas c
         var unlabeled = drawing.DrawPicture(new(4, top + 2, grid.Width - 8, grid.Bottom + 8 - top));
         var bottom = NumberedSentence.Draw(canvas, drawing.DrawDistances(grid.Bottom + 4), model.Sentences);
         if (unlabeled.Count > 0)
-        {
-            var text = $"No room for these labels: {string.Join("; ", unlabeled)}.";
-            var width = grid.Width - (2 * Canvas.Margin);
-            bottom = canvas.Paragraph(new(Canvas.Margin, bottom + 10), width, text, Font.Small, Ink.Quiet);
-        }
+            bottom = canvas.Note(bottom, $"No room for these labels: {string.Join("; ", unlabeled)}.");
 
         string[] altText = [$"{title.TrimEnd('.')}.", subtitle, .. model.Describe()];
         return canvas.ToDiagram(bottom, string.Join('\n', altText.Where(sentence => sentence.Length > 0)));

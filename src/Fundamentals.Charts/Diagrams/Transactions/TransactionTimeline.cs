@@ -44,10 +44,7 @@ public static class TransactionTimeline
         bottom = NumberedSentence.Draw(canvas, bottom, callouts.ConvertAll(callout => callout.Sentence));
         var omitted = story.Omissions();
         if (omitted.Length > 0)
-        {
-            var width = canvas.Width - (2 * Canvas.Margin);
-            bottom = canvas.Paragraph(new(Canvas.Margin, bottom + 10), width, omitted, Font.Small, Ink.Quiet);
-        }
+            bottom = canvas.Note(bottom, omitted);
 
         var sentences = string.Concat(callouts.Select(callout => $"{callout.Sentence}\n"));
         return canvas.ToDiagram(bottom, $"{title}.\n{story.Transcript()}\n{sentences}{omitted}".TrimEnd());

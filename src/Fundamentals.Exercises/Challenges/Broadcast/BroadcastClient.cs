@@ -1,3 +1,4 @@
+using Fundamentals.Charts.Diagrams;
 using Fundamentals.Networking;
 using Fundamentals.Simulator;
 

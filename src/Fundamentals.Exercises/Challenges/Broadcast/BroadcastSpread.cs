@@ -1,5 +1,6 @@
 using System.Collections;
 using System.Reflection;
+using Fundamentals.Charts.Diagrams;
 using Fundamentals.Simulator;
 using Fundamentals.Tracing;
 

@@ -63,7 +63,7 @@ internal sealed record FailureReplay(IReadOnlyList<KeyEvent> Events, string? Not
         { DescriptionError: { } error } =>
             $"Your DescribeState threw {error.GetType().Name}: {Font.Clean(error.Message, 200)}",
         _ when run.InstanceOf(run.Nodes[0]) is not (null or IHasState or RaftServer) =>
-            "To see what your nodes hold at each event, implement IHasState: "
+            "To get a storyboard of what your nodes hold, implement IHasState: "
             + "public NodeState DescribeState() => new($\"…\");",
         _ => null,
     };

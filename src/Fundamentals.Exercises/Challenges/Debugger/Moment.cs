@@ -14,17 +14,23 @@ internal sealed record Moment(
 {
     private static readonly NodeState Unknown = new(Value: null);
 
+    /// <summary>Gets each node's own fields, in the order of <see cref="Nodes"/>.</summary>
+    public List<OwnField[]> Fields { get; private init; } = [];
+
     /// <summary>Lists a moment for each step that is shown.</summary>
     public static List<Moment> ListAll(StepSelection steps, Trace trace, IReadOnlyList<string> nodes, StepText text)
     {
         var moments = new List<Moment>();
         var states = nodes.ToDictionary(node => node, _ => Unknown);
+        var fields = nodes.ToDictionary(node => node, _ => Array.Empty<OwnField>());
         var faults = trace.Events.Where(happened => happened.Detail is FaultChange).ToList();
         var skipped = 0;
         foreach (var step in steps.All)
         {
             if (step.After is { } state)
                 states[step.Node] = state;
+            if (step.Call?.Fields is { } changed)
+                fields[step.Node] = changed;
             if (!steps.Shown.Contains(step))
             {
                 skipped++;
@@ -32,7 +38,10 @@ internal sealed record Moment(
             }
 
             var cluster = nodes.Select(node => (node, states[node])).ToList();
-            moments.Add(new Moment(step, text.Describe(step), skipped, cluster, FaultsAt(step, faults)));
+            moments.Add(new Moment(step, text.Describe(step), skipped, cluster, FaultsAt(step, faults))
+            {
+                Fields = [.. nodes.Select(node => fields[node])],
+            });
             skipped = 0;
         }
 

@@ -17,6 +17,8 @@ internal sealed class ReplayJson(StepSelection steps, Violation violation, List<
     private readonly Dictionary<string, int> _stateNumbers = new(StringComparer.Ordinal);
     private readonly JsonArray _states = [];
     private readonly Dictionary<string, (NodeState State, long First, int Number)> _latest = [];
+    private readonly Dictionary<OwnField[], int> _fieldNumbers = [];
+    private readonly JsonArray _ownFields = [];
     private readonly List<Hue> _hues = [];
 
     public string Write(List<Moment> moments) => new JsonObject
@@ -28,6 +30,7 @@ internal sealed class ReplayJson(StepSelection steps, Violation violation, List<
         ["nodes"] = ArrayOf(moments[0].Nodes, node => node.Name),
         ["steps"] = ArrayOf(moments, WriteStep),
         ["states"] = _states,
+        ["ownFields"] = _ownFields,
         ["hues"] = ArrayOf(_hues, hue => new JsonObject { ["line"] = Css(hue.Line), ["fill"] = Css(hue.Fill) }),
     }.ToJsonString();
 
@@ -54,6 +57,8 @@ internal sealed class ReplayJson(StepSelection steps, Violation violation, List<
                 Panel.OutageOf(node.Name, moment.Faults) is { } outage ? Words.Label(outage) : ""),
             ["firstEntry"] = first,
             ["states"] = ArrayOf(moment.Nodes, node => NumberOf(node.Name, node.State, first)),
+            ["ownFields"] = ArrayOf(moment.Fields, fields => NumberOf(fields)),
+            ["changedFields"] = ArrayOf(step.FieldChanges, change => new JsonArray(change.Name, change.Before)),
             ["before"] = step.Before is { } before ? NumberOf(step.Node, before, first) : null,
         };
     }
@@ -68,6 +73,13 @@ internal sealed class ReplayJson(StepSelection steps, Violation violation, List<
             _states.Add((JsonNode)json);
         _latest[node] = (state, first, _stateNumbers[text]);
         return _stateNumbers[text];
+    }
+
+    private int NumberOf(OwnField[] fields)
+    {
+        if (_fieldNumbers.TryAdd(fields, _ownFields.Count))
+            _ownFields.Add((JsonNode)ArrayOf(fields, field => new JsonArray(field.Name, field.Value)));
+        return _fieldNumbers[fields];
     }
 
     private JsonObject WriteState(NodeState state, long first) => new()

@@ -13,6 +13,9 @@ internal sealed record HandlerCall(string Node, int Position, TimeSpan At, bool 
     /// <summary>Gets or sets the node's state after the call, or null if it hasn't changed.</summary>
     public NodeState? State { get; set; }
 
+    /// <summary>Gets or sets the node's own fields after the call, or null if none has changed.</summary>
+    public OwnField[]? Fields { get; set; }
+
     /// <summary>Gets or sets the number of trace events at the time when <see cref="State"/> was read.</summary>
     public int End { get; set; } = int.MaxValue;
 }
@@ -28,10 +31,11 @@ internal sealed class RunRecorder(Simulation simulation, WorkLimits limits, bool
     private const int MaxEntries = 32;
 
     private readonly Dictionary<string, NodeState> _states = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, OwnFields> _fields = new(StringComparer.Ordinal);
 
     public bool RecordsState => recordsState;
 
-    /// <summary>Gets the calls that started a node or changed its state, in order.</summary>
+    /// <summary>Gets the calls that started a node or changed its state or fields, in order.</summary>
     public List<HandlerCall> Calls { get; } = [];
 
     /// <summary>Gets the call in progress. After the run, that's the call in which it failed, if any.</summary>
@@ -57,8 +61,22 @@ internal sealed class RunRecorder(Simulation simulation, WorkLimits limits, bool
         if (_states.GetValueOrDefault(call.Node) == state)
             return;
         call.State = _states[call.Node] = state;
-        if (!call.IsStart)
-            Calls.Add(call);
+        Keep(call);
+    }
+
+    /// <summary>Records the fields of the node whose handler has just run, or has just broken a rule.</summary>
+    public void RecordFields(object? node)
+    {
+        if (!recordsState || node is null)
+            return;
+        var call = Current!;
+        if (_fields.GetValueOrDefault(call.Node)?.Type != node.GetType())
+            _fields[call.Node] = new OwnFields(node.GetType());
+        limits.EnterGetter(nameof(ToString));
+        call.Fields = _fields[call.Node].ReadIfChanged(node);
+        limits.ExitGetter();
+        if (call.Fields is not null)
+            Keep(call);
     }
 
     /// <summary>Records a learner's description of their node. An exception in it doesn't end the run.</summary>
@@ -76,6 +94,12 @@ internal sealed class RunRecorder(Simulation simulation, WorkLimits limits, bool
         }
 
         limits.ExitHandler();
+    }
+
+    private void Keep(HandlerCall call)
+    {
+        if (!ReferenceEquals(Calls.LastOrDefault(), call))
+            Calls.Add(call);
     }
 
     private static NodeState Shorten(NodeState state) => state with

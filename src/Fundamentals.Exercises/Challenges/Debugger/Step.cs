@@ -39,12 +39,16 @@ internal sealed class Step(StepKind kind, TraceEvent happened)
     /// <summary>Gets the node's new state, if this step changed it.</summary>
     public NodeState? After => Call?.State;
 
+    /// <summary>Gets the node's own fields that this step changed, with their earlier values.</summary>
+    public List<(string Name, string Before, string After)> FieldChanges { get; } = [];
+
     /// <summary>Lists all steps of a traced run.</summary>
     public static List<Step> ListAll(Trace trace, RunRecorder recorder)
     {
         var steps = new List<Step>();
         var calls = new Queue<HandlerCall>(recorder.Calls);
         var states = new Dictionary<string, NodeState>(StringComparer.Ordinal);
+        var fields = new Dictionary<string, OwnField[]>(StringComparer.Ordinal);
         void AddCalls(long position)
         {
             while (calls.TryPeek(out var call) && call.Position == position)
@@ -54,6 +58,11 @@ internal sealed class Step(StepKind kind, TraceEvent happened)
                 steps[^1].Call = calls.Dequeue();
                 if (call.State is { } state)
                     (steps[^1].Before, states[call.Node]) = (states.GetValueOrDefault(call.Node), state);
+                if (call.Fields is not { } now)
+                    continue;
+                steps[^1].FieldChanges.AddRange((fields.GetValueOrDefault(call.Node) ?? []).Zip(now)
+                    .Where(pair => pair.First != pair.Second).Select(pair => (pair.First.Name, pair.First.Value, pair.Second.Value)));
+                fields[call.Node] = now;
             }
         }
 

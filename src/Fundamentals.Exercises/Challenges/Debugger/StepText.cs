@@ -27,9 +27,14 @@ internal sealed class StepText(TestRun run, Func<object, string> label)
     /// <summary>Says what happened, what it changed and what the node sent.</summary>
     public string Describe(Step step)
     {
-        string[] results = [.. StateChanges.Describe(step.Before, step.After), .. Effects(step)];
+        string[] results = [.. StateChanges.Describe(step.Before, step.After), .. FieldChanges(step), .. Effects(step)];
         return results.Length == 0 ? Cause(step) : $"{Cause(step)} It {Words.List(results)}.";
     }
+
+    // Numbers and collections mostly repeat what the state says, and would crowd out a vote or a role.
+    private static IEnumerable<string> FieldChanges(Step step) => step.FieldChanges
+        .Where(change => change.After is [not ('[' or '-' or (>= '0' and <= '9')), ..] and { Length: <= 24 })
+        .Take(2).Select(change => $"changes {change.Name} from {change.Before} to {change.After}");
 
     private static string TypeOf(object body) => Words.Text(TypeNames.Of(body.GetType()));
 

@@ -1,6 +1,7 @@
 using System.Collections;
 using System.Reflection;
 using System.Runtime.CompilerServices;
+using Fundamentals.Charts.Diagrams;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Challenges;

@@ -108,6 +108,10 @@ internal sealed class SandboxedNode(
         {
             failure = error;
         }
+        finally
+        {
+            run.Recorder?.RecordFields(Instance);
+        }
 
         // A catch block runs on top of the stack that threw, which endless recursion has used up.
         if (failure is not null)

@@ -1,5 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
 using System.Text;
+using Fundamentals.Charts.Diagrams;
 using Fundamentals.Exercises.Checking;
 using Fundamentals.Faults;
 using Fundamentals.Simulator;

@@ -1,3 +1,4 @@
+using Fundamentals.Charts.Diagrams;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Challenges;
@@ -48,6 +49,9 @@ internal sealed class WorkLimits(TestRun run, int maxActions)
 
     /// <summary>Starts counting for a property that the tester reads from the node whose handler just ran.</summary>
     public void EnterGetter(string name) => (_getter, _steps, IsInHandler) = (name, 0, true);
+
+    /// <summary>Goes back to the handler, which the tester is still judging.</summary>
+    public void ExitGetter() => _getter = null;
 
     public void ExitHandler() => (_getter, IsInHandler) = (null, false);
 

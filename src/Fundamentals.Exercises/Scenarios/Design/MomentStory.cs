@@ -47,7 +47,7 @@ internal sealed class MomentStory(Deployment shop, ShopAnomaly moment)
 
         panels = [.. panels.OrderBy(panel => panel.At)];
         panels = [.. panels.SkipLast(1).Take(MaxPanels - 1), panels[^1] with { IsFault = moment.Kind != Never.None }];
-        return CaptionedStoryboard.Of(shop.Simulation.Trace, title, panels.ConvertAll(MarkReplicas), ColorOf);
+        return Storyboard.WithCaptions(shop.Simulation.Trace, title, panels.ConvertAll(MarkReplicas), ColorOf);
     }
 
     private static int ColorOf(string value) => value.Contains("charge", StringComparison.Ordinal) ? 2 : HasWrite(value) ? 1 : 0;

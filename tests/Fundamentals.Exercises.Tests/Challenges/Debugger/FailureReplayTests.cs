@@ -30,6 +30,15 @@ public sealed class FailureReplayTests : IDisposable
     }
 
     [Fact]
+    public void Check_AVoteGivenTwice_ShowsTheLearnersOwnFieldsAndTheVoteThatChanged()
+    {
+        var result = Challenge4.Election.Check(Designs.Create("textbook", Bug.VotesTwice), _folder.Options);
+
+        Assert.Contains(Events(result), text => text.Contains("otedFor from \""));
+        Assert.Matches(@"ownFields.*otedFor", ExerciseHtml.Of(result));
+    }
+
+    [Fact]
     public void Check_CounterLostInACrash_ShowsTheCrashAndTheStateAfterTheRestart()
     {
         var result = Challenge1.Restarts.Check(

@@ -1,6 +1,6 @@
-using Fundamentals.Exercises.Challenges;
+using Fundamentals.Charts.Diagrams;
 
-namespace Fundamentals.Exercises.Tests.Challenges.Debugger;
+namespace Fundamentals.Charts.Tests.Diagrams;
 
 public sealed class MessageTextTests
 {

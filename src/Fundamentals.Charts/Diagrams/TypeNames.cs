@@ -1,6 +1,6 @@
-namespace Fundamentals.Exercises.Challenges;
+namespace Fundamentals.Charts.Diagrams;
 
-/// <summary>Formats type names for feedback.</summary>
+/// <summary>Formats type names for labels and feedback.</summary>
 internal static class TypeNames
 {
     /// <summary>Returns the name with its type arguments, such as <c>List&lt;Int32&gt;</c>.</summary>

@@ -2,10 +2,9 @@ using System.Collections;
 using System.Globalization;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using Fundamentals.Charts.Diagrams;
 using Fundamentals.Simulator;
 
-namespace Fundamentals.Exercises.Challenges;
+namespace Fundamentals.Charts.Diagrams;
 
 /// <summary>Writes a learner's message. Unlike a record's ToString, it shows what a collection contains.</summary>
 internal static class MessageText
@@ -19,10 +18,25 @@ internal static class MessageText
     /// <summary>Writes a body in one short line, such as <c>Vote(Term: 2, Granted: true)</c>.</summary>
     public static string Label(object body) => Font.Clean(Write(body, depth: 0), MaxLabel);
 
+    /// <summary>Writes a body without its fields' names or quotes, such as <c>Ship([tea, pen])</c>.</summary>
+    public static string Brief(object body)
+    {
+        var text = body is IEnumerable || HasOwnText(body.GetType())
+            ? Write(body, depth: 0)
+            : $"{TypeNames.Of(body.GetType())}({string.Join(", ", FieldsOf(body).Select(field => BriefValue(field.Value)))})";
+        return text.Replace("\"", "", StringComparison.Ordinal);
+    }
+
+    /// <summary>Writes a field's value.</summary>
+    public static string Value(object? value) => Font.Clean(Write(value, depth: 1), MaxValue);
+
     /// <summary>Lists a body's fields. A number, string or collection has one, which is its value.</summary>
     public static IEnumerable<(string Name, string Value)> Fields(object body) =>
         (body is IFormattable or IConvertible or IEnumerable ? [("value", body)] : FieldsOf(body))
-        .Select(field => (Words.Text(field.Name), Font.Clean(Write(field.Value, depth: 1), MaxValue)));
+        .Select(field => (Words.Text(field.Name), Value(field.Value)));
+
+    private static string BriefValue(object? value) => Write(value, depth: 1) is var text
+        && text.Length > 24 && value is ICollection items ? Numbers.Of(items.Count, "item") : text;
 
     private static string Write(object? value, int depth)
     {

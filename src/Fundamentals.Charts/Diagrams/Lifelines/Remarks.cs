@@ -1,0 +1,83 @@
+using Fundamentals.Simulator;
+
+namespace Fundamentals.Charts.Diagrams;
+
+/// <summary>Something that happens on one line: a note, a timeout, a notable timer, or a restart that changes the node.</summary>
+/// <param name="Line">The node or client.</param>
+/// <param name="At">The time.</param>
+/// <param name="Text">Its label.</param>
+/// <param name="Action">What the node does, as the words that follow its name in a sentence.</param>
+internal sealed record Remark(string Line, TimeSpan At, string Text, string Action)
+{
+    public (Holding Before, Holding After)? Change { get; init; }
+
+    public bool IsRestart { get; init; }
+
+    public Explanation? Why { get; init; }
+
+    public bool Repeats(Remark other) => Line == other.Line && At == other.At && Text == other.Text;
+}
+
+/// <summary>Finds a trace's remarks.</summary>
+internal static class Remarks
+{
+    public static List<Remark> Of(Trace trace, Holdings holdings, LifelineOptions options)
+    {
+        var rareTimers = options.IsChosen ? [] : FindRareTimers(trace.Whole);
+        List<Remark> remarks = [];
+        foreach (var happened in trace.Events)
+        {
+            if (Of(happened, holdings, options, rareTimers) is { } remark && !(remarks is [.., var previous] && previous.Repeats(remark)))
+                remarks.Add(remark);
+        }
+
+        if (options.IsChosen || holdings.Restarts.Count == 0 || trace.Events is not [var first, .., var last])
+            return remarks;
+        foreach (var (before, after) in holdings.Restarts)
+        {
+            if (after.From >= first.At && after.From <= last.At)
+                remarks.Add(new Remark(after.Node, after.From, "restarts", "restarts") { Change = (before, after), IsRestart = true });
+        }
+
+        return [.. remarks.OrderBy(remark => remark.At)];
+    }
+
+    // A timer that rarely fires, such as a flush, may matter although it sends nothing and changes nothing that is shown.
+    private static HashSet<long> FindRareTimers(Trace trace)
+    {
+        var (timers, counts) = (new HashSet<long>(), new Dictionary<string, int>(StringComparer.Ordinal));
+        foreach (var happened in trace.Events)
+        {
+            timers.Remove(happened.Cause);
+            if (happened.Kind == TraceKind.Timer && $"{happened.Detail}" is not ("timeout" or "retry") and var name
+                && (counts[name] = counts.GetValueOrDefault(name) + 1) <= trace.Nodes.Count)
+                timers.Add(happened.Id);
+        }
+
+        timers.RemoveWhere(id => counts[$"{trace.Events[(int)id - 1].Detail}"] > trace.Nodes.Count);
+        return timers;
+    }
+
+    private static Remark? Of(TraceEvent happened, Holdings holdings, LifelineOptions options, HashSet<long> rareTimers)
+    {
+        if (happened is not ({ Kind: TraceKind.Note, Detail: not Client.Done } or { Kind: TraceKind.Timeout or TraceKind.Timer }))
+            return null;
+
+        // A timeout has the request as its message, and a sentence about that request isn't about the timeout.
+        var why = options.Explanation(happened.Kind == TraceKind.Timeout ? happened with { Message = null } : happened);
+        var change = holdings.ChangeBy(happened);
+        if (happened.Kind == TraceKind.Timer && why is null
+            && (options.IsChosen || (change is null && !rareTimers.Contains(happened.Id))))
+            return null;
+        if (why is { IsHarm: true } && change is var (_, after))
+            after.Hue = Hue.Fault;
+        var detail = Words.Text($"{happened.Detail}");
+        var (text, action) = happened.Kind switch
+        {
+            TraceKind.Note => (detail, $"notes “{detail}”"),
+            TraceKind.Timeout => ("call times out", $"gives up on its call to {Words.Name(happened.Message!.To)}"),
+            _ => ($"timer: {detail}", $"runs its “{detail}” timer"),
+        };
+        return new Remark(happened.Node, happened.At, text, action) { Change = change, Why = why };
+    }
+}
