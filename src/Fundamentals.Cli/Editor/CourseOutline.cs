@@ -33,6 +33,7 @@ internal sealed record CourseOutline(
                 Group("Challenges", In("challenges").Select(EntryOf)),
                 Group("Labs", In("labs").Select(EntryOf)),
                 Group("The shop", tickets.Prepend(new("Getting started", "shop/README.md"))),
+                Group("Your own simulations", In("extras").Select(EntryOf)),
             ],
             In("").Concat(In("challenges")).SelectMany(chapter => HelpIn(chapter, notebooks)).DistinctBy(help => help.Check).ToDictionary(),
             notebooks.Values.DistinctBy(FirstLine).ToDictionary(FirstLine, CodeOf));
