@@ -11,6 +11,7 @@ import { addQuestions } from "./questions";
 import { loadScript } from "./scripts";
 import { addSearch } from "./search/setup";
 import "../shared/debugger/main";
+import "../shared/diagram/main";
 import "./exercise-help";
 import "./stepper/main";
 import "./guesses/main";

@@ -1,8 +1,9 @@
 // Scales diagrams and charts to the room that they have, and steps through those that tell a story.
 import { element, required } from "../dom";
 import type { StepperControls } from "../page/stepper/main";
+import type { DiagramView } from "../shared/diagram/main";
+import type { Drawing, Step } from "../shared/diagram/markers";
 import type { Beats } from "./blocks";
-import { type Drawing, type Moment, readDrawing } from "./moments";
 
 interface Size {
   width: number;
@@ -19,17 +20,17 @@ const CHART_WIDTH = 840;
 /** A numbered moment is enlarged at least this much, even if the picture's top or bottom is then cut off. */
 const MOMENT_SCALE = 1.4;
 
-const drawings = new WeakMap<Element, Drawing | undefined>();
-const currentMoments = new WeakMap<Element, Moment>();
+const currentMoments = new WeakMap<Element, Step>();
 
 export function isFigure(output: Element): output is HTMLElement {
   return output.matches(".chart, :has(> .diagram)");
 }
 
-function drawingOf(figure: Element): Drawing | undefined {
-  if (!drawings.has(figure)) drawings.set(figure, readDrawing(figure.querySelector(".diagram img")?.getAttribute("src") ?? ""));
-  return drawings.get(figure);
-}
+const viewOf = (figure: Element): DiagramView | null => figure.querySelector<DiagramView>(".diagram diagram-view");
+const drawingOf = (figure: Element): Drawing | undefined => viewOf(figure)?.drawing;
+
+/** A storyboard's steps are whole panels, which hold their own captions. */
+const isPanel = (drawing: Drawing, { mark }: Step): boolean => drawing.parts.some(({ x, y }) => x === mark.x && y === mark.y);
 
 /** Whether it is a diagram that would be too small in half of the screen's width. */
 export function isWide(output: Element): boolean {
@@ -42,7 +43,7 @@ export function figureBeats(figure: HTMLElement | undefined): Beats | undefined 
   const slider = figure?.querySelector<HTMLInputElement>(".slider input");
   if (story) return story.stepper;
   if (slider) return { count: Number(slider.max) + 1, show: (index) => slide(slider, index) };
-  const moments = figure && drawingOf(figure)?.moments;
+  const moments = figure && drawingOf(figure)?.steps.filter(({ number }) => number > 0).sort((a, b) => a.number - b.number);
   return moments && { count: moments.length + 1, show: (index) => showMoment(figure, moments[index - 1]) };
 }
 
@@ -56,13 +57,15 @@ export function resetFigure(figure: HTMLElement): void {
   showMoment(figure, undefined);
 }
 
-function showMoment(figure: HTMLElement, moment: Moment | undefined): void {
+function showMoment(figure: HTMLElement, moment: Step | undefined): void {
+  const hasCaption = moment !== undefined && !isPanel(drawingOf(figure)!, moment);
   figure.querySelector(".moment")?.remove();
-  figure.classList.toggle("at-moment", moment !== undefined && !moment.panel);
+  figure.classList.toggle("at-moment", hasCaption);
+  viewOf(figure)?.show(hasCaption ? moment : undefined);
   if (!moment) return void currentMoments.delete(figure);
   currentMoments.set(figure, moment);
-  figure.append(element("p", { className: moment.panel ? "moment offscreen" : "moment", role: "status" },
-    element("strong", {}, `${moment.number}`), element("span", {}, moment.sentence)));
+  figure.append(element("p", { className: hasCaption ? "moment" : "moment offscreen", role: "status" },
+    element("strong", {}, `${moment.number}`), element("span", {}, moment.text)));
 }
 
 export function sizeFigure(figure: HTMLElement, room: Size, { mayScroll = false } = {}): void {
@@ -80,20 +83,17 @@ function scaleToFit(size: Size, room: Size): number {
   return Math.max(0, Math.min(room.width / size.width, room.height / size.height, MAX_SCALE));
 }
 
-function zoomIn(figure: HTMLElement, room: Size, drawing: Drawing, { badge, panel }: Moment): void {
-  const area = panel
-    ? { x: panel.x - 5, y: panel.y - 5, width: panel.width + 10, height: panel.height + 10 }
-    : { x: 0, y: 0, width: drawing.width, height: drawing.bottom };
+function zoomIn(figure: HTMLElement, room: Size, drawing: Drawing, moment: Step): void {
+  const [{ mark }, panel] = [moment, isPanel(drawing, moment)];
+  const bottom = Math.max(...drawing.parts.map(({ y, height }) => y + height));
+  const area = panel ? mark : { x: 0, y: 0, width: drawing.width, height: bottom };
   const scale = panel
     ? Math.min(room.width / area.width, room.height / area.height)
     : Math.max(scaleToFit(area, room), Math.min(room.width / area.width, MOMENT_SCALE));
   const height = Math.min(area.height * scale, room.height);
-  const centered = (badge.y + badge.height / 2) * scale - height / 2;
+  const centered = (mark.y + mark.height / 2) * scale - height / 2;
   const top = Math.max(area.y * scale, Math.min(centered, (area.y + area.height) * scale - height));
-  setLengths(figure, scale, {
-    width: area.width * scale, height, left: -area.x * scale, top: -top,
-    "badge-x": badge.x + badge.width / 2, "badge-y": badge.y + badge.height / 2,
-  });
+  setLengths(figure, scale, { width: area.width * scale, height, left: -area.x * scale, top: -top });
 }
 
 function setLengths(figure: HTMLElement, scale: number, pixels: Record<string, number>): void {

@@ -29,6 +29,7 @@ internal static partial class SafeHtml
         // A challenge's failing run, which the page's debugger reads.
         sanitizer.AllowedTags.Add("failure-replay");
         sanitizer.AllowedAttributes.Add("data-replay");
+        sanitizer.AllowedTags.Add("diagram-view");
         sanitizer.FilterUrl += (_, url) => url.SanitizedUrl = url.Tag.LocalName switch
         {
             "a" when !IsOfThisMachine(url.OriginalUrl) => url.SanitizedUrl,

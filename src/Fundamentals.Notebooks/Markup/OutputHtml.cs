@@ -62,15 +62,16 @@ public sealed class OutputHtml(Func<string, string> clean, Func<string, string>?
     private static string Picture(string address, string? text) =>
         $"<figure class=\"picture\"><img src=\"{address}\" alt=\"{Html.Escape(text ?? string.Empty)}\"></figure>\n";
 
-    // A diagram scrolls instead of shrinking, so that its text stays legible. Its description wraps on a phone, and
-    // the browser can find and translate it.
+    // The page's script fits a diagram-view to a phone and adds a stepper. The browser can find and translate the
+    // description.
     private static string Diagram(string svg, string? text)
     {
         var address = EmbeddedPicture.Address("image/svg+xml", Convert.ToBase64String(Encoding.UTF8.GetBytes(svg)))!;
         var description = text?.Contains('\n') == true
             ? $"<details class=\"description\"><summary>Diagram description</summary><pre>{Html.Escape(text)}</pre></details>"
             : string.Empty;
-        return $"<div><div class=\"scroll diagram\">{Picture(address, text)}</div>{description}</div>\n";
+        var view = $"<diagram-view><img src=\"{address}\" alt=\"{Html.Escape(text ?? string.Empty)}\"></diagram-view>";
+        return $"<div><div class=\"diagram\"><figure class=\"picture\">{view}</figure></div>{description}</div>\n";
     }
 
     // A screen reader is told the first line, and finds the rest in the text below the chart.

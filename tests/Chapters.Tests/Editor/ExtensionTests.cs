@@ -31,6 +31,7 @@ public sealed class ExtensionTests
         await prediction.GetByRole(AriaRole.Button, new() { Name = "1 book" }).ClickAsync();
 
         await prediction.GetByText("Correct.").WaitForAsync();
+        await window.Text.Locator("diagram-view:has(img[alt^='Bob reads the cart during']) .controls").WaitForAsync(Attached);
         var saved = await window.SavedAsync(FirstChapter, notebook => TextOf(notebook, "first-failure") != "");
         Assert.Equal(TextOf(NotebookDocument.Load(Book.PathOf(FirstChapter)), "first-failure"), TextOf(saved, "first-failure"));
         Assert.Contains("1 book", File.ReadAllText(Path.Combine(server.Workspace, ".answers.json")));

@@ -57,7 +57,7 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
     [Theory]
     [InlineData(false, "Dark")]
     [InlineData(true, "Light")]
-    public async Task SavedDiagrams_ShowAtFullSize_WithAltText_InJupyterLabsTheme(bool isTrusted, string theme)
+    public async Task SavedDiagrams_FitTheWindow_WithAltText_InJupyterLabsTheme(bool isTrusted, string theme)
     {
         var jupyterLab = RequireJupyterLab();
         // Without a kernel, a dialog would cover the notebook.
@@ -88,7 +88,8 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
         {
             var image = page.Locator(".jp-OutputArea").GetByAltText(altText);
             var width = await image.EvaluateAsync<int>("image => image.decode().then(() => image.naturalWidth)");
-            Assert.Equal(width, (await image.BoundingBoxAsync())!.Width, tolerance: 1);
+            var box = (await image.BoundingBoxAsync())!;
+            Assert.InRange(box.Width, Math.Min(width, 300), Math.Min(width + 1, 800 - box.X));
             Assert.Equal(isDark, await IsCornerDarkAsync(image));
         }
 

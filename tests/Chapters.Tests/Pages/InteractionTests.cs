@@ -116,18 +116,6 @@ public sealed class InteractionTests(FrozenBook book, WrittenBook current)
     }
 
     [Fact]
-    public async Task Diagram_OnAPhone_KeepsItsSizeAndScrollsInsteadOfThePage()
-    {
-        var open = await book.OpenAsync("00-start-here.html", new() { Width = 390, Height = 844 });
-        var diagram = open.Page.Locator(".diagram");
-
-        await Assertions.Expect(diagram).ToHaveAttributeAsync("data-more", "right");
-        Assert.True(await diagram.Locator("img").EvaluateAsync<bool>("image => image.width === image.naturalWidth"));
-        Assert.Equal(390, await open.Page.EvaluateAsync<int>("document.documentElement.scrollWidth"));
-        Assert.Empty(open.Problems);
-    }
-
-    [Fact]
     [Trait("Runs", "InFull")]
     public async Task Chart_AtFullSizeOnAPhone_ScrollsAndShowsWhereThereIsMoreToSee()
     {

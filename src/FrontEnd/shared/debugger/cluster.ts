@@ -14,6 +14,8 @@ export function drawCluster(data: ReplayData, step: ReplayStep): HTMLElement[] {
     heading.append(...drawFacts(data, state, before, hasLogs));
     const node = element("li", { className: isActive ? "node active" : "node" }, heading);
     if (state.value !== before.value || state.value !== null) node.append(drawValue(data, state, before));
+    const fields = data.ownFields?.[step.ownFields![row]!] ?? [];
+    if (fields.length > 0) node.append(drawFields(fields, new Map(isActive ? step.changedFields : [])));
     if (hasLogs) node.append(drawLog(data, state, before, step.firstEntry));
     return node;
   });
@@ -42,6 +44,12 @@ function drawValue(data: ReplayData, state: NodeState, before: NodeState): HTMLE
     ? [now]
     : [element("del", {}, before.value ?? "empty"), " → ", element("mark", {}, now)];
   return paint(element("div", { className: "value" }, ...content), data, state.valueHue);
+}
+
+function drawFields(fields: [string, string][], earlier: Map<string, string>): HTMLElement {
+  return element("div", { className: "facts own" }, ...fields.map(([name, value]) => earlier.has(name)
+    ? element("mark", {}, `${name}: ${earlier.get(name)} → ${value}`)
+    : element("span", {}, `${name}: ${value}`)));
 }
 
 function drawLog(data: ReplayData, state: NodeState, before: NodeState, firstEntry: number): HTMLElement {

@@ -20,8 +20,7 @@ class FailureReplay extends HTMLElement {
 }
 
 function storyboard(): HTMLElement {
-  const frame = element("div", { className: "storyboard", tabIndex: 0 }, element("slot"));
-  return element("details", {}, element("summary", {}, "Storyboard of the key events"), frame);
+  return element("details", {}, element("summary", {}, "Storyboard of the key events"), element("slot"));
 }
 
 customElements.define("failure-replay", FailureReplay);

@@ -13,6 +13,8 @@ export interface ReplayData {
   nodes: string[];
   steps: ReplayStep[];
   states: NodeState[];
+  /** The names and values of a node's own fields. Reports from earlier releases have none. */
+  ownFields?: [string, string][][];
   /** The storyboard's colors, as CSS. */
   hues: { line: string; fill: string }[];
 }
@@ -37,6 +39,10 @@ export interface ReplayStep {
   states: number[];
   /** The earlier state of this step's node, if the step changed it. */
   before: number | null;
+  /** For each node, its own fields after this step, as an index into the run's. */
+  ownFields?: number[];
+  /** The names and earlier values of the fields that this step changed. */
+  changedFields?: [string, string][];
 }
 
 export interface NodeState {

@@ -21,6 +21,7 @@ ul { margin: 0; padding: 0; list-style: none; }
 .node { padding: 0.35rem 0 0.35rem 0.4rem; border-top: 1px solid var(--line); border-left: 3px solid transparent; }
 .node.active { border-left-color: var(--text); }
 .facts { display: flex; flex-wrap: wrap; gap: 0 0.6rem; }
+.own { gap: 0 0.9rem; font: 0.74rem/1.6 var(--mono); }
 mark { padding: 0 0.2rem; font-weight: 600; color: var(--text); background: var(--changed); border-radius: 3px; }
 .leader { padding: 0 0.5rem; color: var(--paper); background-color: var(--hue-line); border-radius: 99px; }
 mark.leader, .entry.changed { box-shadow: 0 0 0 3px var(--changed); }
@@ -35,7 +36,5 @@ mark.leader, .entry.changed { box-shadow: 0 0 0 3px var(--changed); }
 dl { display: grid; grid-template-columns: fit-content(45%) 1fr; gap: 0 0.8rem; align-items: baseline; margin: 0; }
 dd { margin: 0; font: 0.78rem/1.5 var(--mono); }
 summary { margin-top: 0.5rem; cursor: pointer; }
-.storyboard { overflow-x: auto; }
-::slotted(img) { min-width: 780px; }
 @media print { .controls { display: none; } }
 `;

@@ -21,7 +21,8 @@ export function addBookCommands(context: vscode.ExtensionContext): vscode.Dispos
 
 async function openBook(context: vscode.ExtensionContext, page: string): Promise<void> {
   if (!await isServed() && !await serve(context)) return;
-  await vscode.env.openExternal(await vscode.env.asExternalUri(vscode.Uri.parse(`${ADDRESS}/${page}`)));
+  // In a remote window, this forwards the port and translates the address.
+  await vscode.env.openExternal(vscode.Uri.parse(`${ADDRESS}/${page}`));
 }
 
 async function serve(context: vscode.ExtensionContext): Promise<boolean> {

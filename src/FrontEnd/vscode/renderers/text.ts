@@ -3,6 +3,7 @@ import type { ActivationFunction } from "vscode-notebook-renderer";
 import type { QuestionData } from "../../contract";
 import { button, element } from "../../dom";
 import "../../shared/debugger/main";
+import "../../shared/diagram/main";
 import { addHelpButtons } from "../../shared/exercise-help";
 import { showGuess } from "../../shared/guess";
 import { hash } from "../../shared/hash";
