@@ -10,8 +10,8 @@ internal static class ReleasedLibrary
     private const string Name = "Fundamentals.Core";
 
     /// <summary>
-    /// Loads the library, building it from the Git history the first time. It takes the name of today's core library, so
-    /// that this program's code can bind to it.
+    /// Loads the library, building it from the Git history the first time. It takes the name and version of today's core
+    /// library, so that this program's code can bind to it.
     /// </summary>
     public static Assembly Load(string commit)
     {
@@ -34,7 +34,8 @@ internal static class ReleasedLibrary
                 throw new InvalidOperationException($"Git can't read {commit}. Run this at the root of a full clone.");
             System.Formats.Tar.TarFile.ExtractToDirectory(archive, work.FullName, overwriteFiles: false);
             var project = Path.Combine(work.FullName, "src", "Fundamentals");
-            var properties = $"-p:RunAnalyzers=false;AssemblyName={Name}";
+            var version = typeof(Fundamentals.Simulator.Simulation).Assembly.GetName().Version;
+            var properties = $"-p:RunAnalyzers=false;AssemblyName={Name};AssemblyVersion={version}";
             if (!Run("dotnet", "build", project, "-c", "Release", properties, "-v", "q", "-o", folder))
                 throw new InvalidOperationException($"Building {commit} failed. See the errors above.");
         }

@@ -11,10 +11,11 @@ internal static class VsCodeCosts
     private const string Chapter = "02-cap", Cell = "serve-run";
 
     // From the dot's key press until the list has rows. Timing this in the page leaves out the driver's round trips.
+    // The widget's class "visible" is no use, because a timer adds it 100 ms after the list appears.
     private const string WatchCompletion = """
         () => { window.completed = new Promise(done => addEventListener("keydown", () => {
           const started = performance.now();
-          const poll = () => document.querySelector(".suggest-widget.visible .monaco-list-row")
+          const poll = () => document.querySelector(".suggest-widget .monaco-list-row")?.checkVisibility({ visibilityProperty: true })
             ? done(performance.now() - started) : setTimeout(poll, 1);
           setTimeout(poll, 1);
         }, { once: true, capture: true })); }
