@@ -56,7 +56,8 @@ async function follow(target: Element): Promise<void> {
 }
 
 export function followLinks(): void {
-  for (const input of ["wheel", "pointerdown", "keydown"]) {
+  // A run from the playground scrolls to its result, which can come before a slow page has drawn its charts.
+  for (const input of ["wheel", "pointerdown", "keydown", "cellresult"]) {
     addEventListener(input, () => { followed = undefined; }, { capture: true, passive: true });
   }
   addEventListener("hashchange", () => {
