@@ -76,7 +76,8 @@ public sealed class LiveChallengeTests(LiveEngine engine)
     {
         await Expect(replay.Locator(".verdict")).ToContainTextAsync("Uniqueness: paris issued");
         await replay.GetByRole(AriaRole.Button, new() { Name = "Key event 3" }).ClickAsync();
-        await Expect(replay.Locator(".node").First).ToHaveTextAsync("parisdown");
+        await Expect(replay.Locator(".node").First.Locator(".facts").First).ToHaveTextAsync("parisdown");
+        await Expect(replay.Locator(".node").First.Locator(".own")).ToContainTextAsync("_counter: 3");
         await open.Page.Keyboard.PressAsync("ArrowRight");
         await Expect(replay.Locator(".event")).ToContainTextAsync("paris restarts.");
         await Expect(replay.Locator(".verdict")).ToHaveCountAsync(0);

@@ -100,7 +100,7 @@ public sealed class ToolTests(InstalledTool tool) : IDisposable
         await tool.SucceedAsync(python, _folder.Path, execute, path, Path.GetDirectoryName(path)!, _folder["executed.ipynb"]);
 
         Assert.DoesNotContain("Building", installed);
-        Assert.Contains("\"jupyter.completionTriggerCharacters\"", installed);
+        Assert.Contains("fundamentals code", installed);
         Assert.Equal(CountResults(Book.PathOf(notebook)), CountResults(_folder["executed.ipynb"]));
     }
 
