@@ -41,5 +41,7 @@ internal static class DiagramHtml
         search.Failure is null ? $"{search}" : $"{search}\n\n{Draw(search)}\n\n{search.ToTest()}";
 
     private static Diagram Draw(FaultSearch search) => Lifelines.Of(
-        search.Trace, $"The smallest failing run of seed {search.Seed}", new() { Verdict = search.Failure, IsFailure = true });
+        search.Trace,
+        $"The smallest failing run of seed {search.Seed}",
+        new() { Verdict = search.Failure, IsFailure = true });
 }

@@ -26,13 +26,15 @@ public sealed class RebuildAnOutageTests
     public async Task RegressionTest_PastedAsItIs_FailsUntilTheFixIsOn()
     {
         using var session = new CSharpSession(new() { WorkingDirectory = Book.FolderOf(Notebook) });
-        foreach (var cell in NotebookDocument.Load(Book.PathOf(Notebook)).Cells.TakeWhile(cell => cell.Id != "search").Where(NotebookRunner.IsRunnable))
+        foreach (var cell in NotebookDocument.Load(Book.PathOf(Notebook)).Cells
+            .TakeWhile(cell => cell.Id != "search").Where(NotebookRunner.IsRunnable))
             await session.TextOfAsync(cell.Source);
         await session.TextOfAsync("""
             class FactAttribute : Attribute;
             static class Assert { public static void Null(string? failure) => Console.Write(failure ?? "passes"); }
             """);
-        var test = await session.TextOfAsync("Console.Write(FaultSearch.Run(sim => RunDns(sim, rejectsOldPlans: false)).ToTest(\"Test\"));");
+        var test = await session.TextOfAsync(
+            "Console.Write(FaultSearch.Run(sim => RunDns(sim, rejectsOldPlans: false)).ToTest(\"Test\"));");
 
         Assert.Contains("DNS is empty", await session.TextOfAsync($"{test}\nTest();"));
         Assert.Equal("passes", await session.TextOfAsync($"{test.Replace("Plans: false", "Plans: true")}\nTest();"));

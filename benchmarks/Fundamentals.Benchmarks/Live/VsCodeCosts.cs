@@ -15,7 +15,8 @@ internal static class VsCodeCosts
     private const string WatchCompletion = """
         () => { window.completed = new Promise(done => addEventListener("keydown", () => {
           const started = performance.now();
-          const poll = () => document.querySelector(".suggest-widget .monaco-list-row")?.checkVisibility({ visibilityProperty: true })
+          const poll = () => document.querySelector(".suggest-widget .monaco-list-row")
+              ?.checkVisibility({ visibilityProperty: true })
             ? done(performance.now() - started) : setTimeout(poll, 1);
           setTimeout(poll, 1);
         }, { once: true, capture: true })); }

@@ -7,7 +7,7 @@ internal static class Barriers
 {
     public static bool IsBetweenNodes(Fault fault) => fault.Kind is FaultKind.Isolate || fault.Others.Count > 0;
 
-    /// <summary>Lists the nodes that faults strike, in order. For a partition, that's its smaller side and one more.</summary>
+    /// <summary>Lists the nodes that faults strike, in order: of a partition, its smaller side and one more.</summary>
     public static IEnumerable<string> Victims(IEnumerable<Fault> faults) => faults.SelectMany(fault =>
         fault.Others.Count > 0 && fault.Others.Count < fault.Nodes.Count
             ? fault.Others.Concat(fault.Nodes.Take(1))

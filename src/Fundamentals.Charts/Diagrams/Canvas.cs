@@ -95,7 +95,8 @@ internal sealed class Canvas(double width)
     /// <summary>Draws one line of text from the middle of its left edge.</summary>
     public void Text(Spot left, string text, Font font, Ink? ink = null)
     {
-        _shapes.Append(Invariant, $"<text x=\"{left.X:0.#}\" y=\"{left.Y + (font.Size * 0.35):0.#}\" font-size=\"{font.Size}\"");
+        _shapes.Append(Invariant, $"<text x=\"{left.X:0.#}\" y=\"{left.Y + (font.Size * 0.35):0.#}\"");
+        _shapes.Append(Invariant, $" font-size=\"{font.Size}\"");
         _shapes.Append(Invariant, $"{(font.IsBold ? " font-weight=\"700\"" : "")} {Fill(ink ?? Ink.Text)}");
         // textLength holds the text to its measured width, also on a machine that substitutes a wider font.
         _shapes.Append(Invariant, $" textLength=\"{font.WidthOf(text)}\" lengthAdjust=\"spacingAndGlyphs\">");
@@ -172,11 +173,12 @@ internal sealed class Canvas(double width)
         var (height, paper) = (Math.Ceiling(bottom + Margin), Fill(Ink.Paper));
         if (!_hasPanels)
             Markers.AddPart(new(4, _pictureTop + 2, width - 8, (_pictureBottom ?? (bottom + 12)) - _pictureTop - 2));
+        var darkRules = $"{DarkRules("fill", _fills)} {DarkRules("stroke", _strokes)}";
         var svg = string.Create(CultureInfo.InvariantCulture, $$"""
             <svg xmlns="http://www.w3.org/2000/svg" class="fundamentals-diagram" width="{{width}}" height="{{height}}"
              viewBox="0 0 {{width}} {{height}}" font-family="Arial, Helvetica, 'Liberation Sans', sans-serif"
              role="img" aria-label="{{SecurityElement.Escape(altText)}}">
-            <style>@media (prefers-color-scheme: dark) { {{DarkRules("fill", _fills)}} {{DarkRules("stroke", _strokes)}} }</style>
+            <style>@media (prefers-color-scheme: dark) { {{darkRules}} }</style>
             {{Markers}}
             <rect width="{{width}}" height="{{height}}" {{paper}}/>
             {{_shapes}}</svg>

@@ -106,7 +106,13 @@ public sealed class FaultSearch
 
     private static NemesisOptions SpreadOver(TimeSpan length)
     {
-        return new() { Duration = Part(1), MeanInterval = Part(10), MinFaultDuration = Part(100), MaxFaultDuration = Part(5) };
+        return new()
+        {
+            Duration = Part(1),
+            MeanInterval = Part(10),
+            MinFaultDuration = Part(100),
+            MaxFaultDuration = Part(5),
+        };
 
         TimeSpan Part(int divisor) => TimeSpan.FromMilliseconds(Math.Max(1, (long)length.TotalMilliseconds / divisor));
     }

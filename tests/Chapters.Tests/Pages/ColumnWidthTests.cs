@@ -15,7 +15,7 @@ public sealed class ColumnWidthTests(SmallBook book)
     public async Task CodeOf100CharactersAndADiagram_OnALaptop_FitWithoutScrolling()
     {
         var open = await book.OpenAsync(SmallBook.LongPage, view: new() { Width = LaptopWidth });
-        Assert.Equal(840, (await open.Page.Locator(".diagram diagram-view > img[alt='A diagram']").BoundingBoxAsync())!.Width);
+        Assert.Equal(840, (await open.Page.GetByAltText("A diagram").BoundingBoxAsync())!.Width);
         Assert.Empty(await open.Page.EvaluateAsync<string[]>(Overflowing));
 
         foreach (var key in (string[])["wide", "wide-exercise"])

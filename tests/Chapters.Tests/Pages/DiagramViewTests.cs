@@ -58,7 +58,8 @@ public sealed class DiagramViewTests(WrittenBook book)
         await open.UnfoldAsync();
 
         var panels = await open.Cell("money-story").Locator(".stacked .frame")
-            .EvaluateAllAsync<double[][]>("all => all.map(one => one.getBoundingClientRect()).map(box => [box.top, box.bottom, box.width])");
+            .EvaluateAllAsync<double[][]>(
+                "all => all.map(one => one.getBoundingClientRect()).map(box => [box.top, box.bottom, box.width])");
 
         Assert.Equal(4, panels.Length);
         Assert.All(panels.Zip(panels.Skip(1)), pair => Assert.True(pair.First[1] <= pair.Second[0]));

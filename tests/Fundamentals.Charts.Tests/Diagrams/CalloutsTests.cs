@@ -24,7 +24,8 @@ public sealed class CalloutsTests
 
         var diagram = Lifelines.Of(WriteTwiceAndRead(isPartitioned).Trace, "A read", options);
 
-        Assert.Equal(isPartitioned ? ["A switch fails.", "Nothing <resends> it.", "Ann pays twice."] : [], Says(diagram, "sentence"));
+        Assert.Equal(
+            isPartitioned ? ["A switch fails.", "Nothing <resends> it.", "Ann pays twice."] : [], Says(diagram, "sentence"));
         Assert.Equal(isPartitioned ? ["Ann pays twice."] : [], Says(diagram, "sentence", onlyHarm: true));
     }
 
@@ -41,7 +42,8 @@ public sealed class CalloutsTests
         Assert.Single(Says(Lifelines.Of(behind, "Behind"), "verdict"));
         Assert.Empty(Says(Lifelines.Of(behind, "Behind"), "verdict", onlyHarm: true));
         Assert.Single(Says(Lifelines.Of(conflict.Trace, "Conflict"), "verdict", onlyHarm: true));
-        Assert.Equal(["Lost."], Says(Lifelines.Of(behind, "Behind", new() { Verdict = "Lost.", IsFailure = true }), "verdict", onlyHarm: true));
+        Assert.Equal(
+            ["Lost."], Says(Lifelines.Of(behind, "Behind", new() { Verdict = "Lost.", IsFailure = true }), "verdict", onlyHarm: true));
     }
 
     [Fact]
@@ -115,7 +117,8 @@ public sealed class CalloutsTests
                 steps.Select(step => (int?)step.Attribute("number")).OfType<int>().Order());
             Assert.All(
                 steps.Select(step => step.Attribute("mark")!.Value.Split(' ').Select(int.Parse).ToList()),
-                mark => Assert.True(mark[0] >= 0 && mark[1] >= 0 && mark[0] + mark[2] <= svg.Width && mark[1] + mark[3] <= svg.Height));
+                mark => Assert.True(mark[0] >= 0 && mark[1] >= 0
+                    && mark[0] + mark[2] <= svg.Width && mark[1] + mark[3] <= svg.Height));
         }
     }
 

@@ -23,15 +23,19 @@ public sealed partial class FreshnessTests
         var stripes = 0;
         for (var seed = 1UL; seed <= (ulong)Sweep.Of(600); seed++)
         {
-            var (sim, store) = CreateStore(seed, Five, peers => new QuorumReplica(peers, new() { ReadQuorum = 1, WriteQuorum = 1 }));
+            var (sim, store) = CreateStore(seed, Five,
+                peers => new QuorumReplica(peers, new() { ReadQuorum = 1, WriteQuorum = 1 }));
             foreach (var name in (string[])["ann", "bob"])
-                store.AddClient(name, Five[name == "ann" ? 0 : 4], client => UseAsync(client, sim.Random(name), requests: 3, mayDelete: true));
+                store.AddClient(name, Five[name == "ann" ? 0 : 4],
+                    client => UseAsync(client, sim.Random(name), requests: 3, mayDelete: true));
 
             var truth = RunAndWatch(sim, store, (node, key) =>
             {
                 var versions = Five.Where(owner => store[owner].Owns(key))
-                    .Select(owner => ((QuorumReplica)store[owner]).Versions.GetValueOrDefault(key)).OfType<Versioned>().ToList();
-                return versions.Count > 0 && versions.Aggregate((one, other) => one.Merge(other)).Text != store[node].Contents.GetValueOrDefault(key);
+                    .Select(owner => ((QuorumReplica)store[owner]).Versions.GetValueOrDefault(key))
+                    .OfType<Versioned>().ToList();
+                return versions.Count > 0
+                    && versions.Aggregate((one, other) => one.Merge(other)).Text != store[node].Contents.GetValueOrDefault(key);
             });
 
             var striped = StripesOf(Lifelines.Of(sim.Trace, "A run"), out _);
@@ -62,9 +66,11 @@ public sealed partial class FreshnessTests
                 _ => new QuorumReplica(peers, new() { ReadQuorum = 1, WriteQuorum = 1 }),
             });
             var hasStaleRead = false;
-            store.AddClient("ann", "a", ann => UseAsync(ann, sim.Random("ann"), requests: 4, mayDelete: false, () => hasStaleRead = true));
+            store.AddClient("ann", "a",
+                ann => UseAsync(ann, sim.Random("ann"), requests: 4, mayDelete: false, () => hasStaleRead = true));
 
-            var truth = RunAndWatch(sim, store, (node, key) => NumberAt(node, key) < store.Replicas.Max(other => NumberAt(other, key)));
+            var truth = RunAndWatch(sim, store,
+                (node, key) => NumberAt(node, key) < store.Replicas.Max(other => NumberAt(other, key)));
 
             var diagram = Lifelines.Of(sim.Trace, "A run");
             var striped = StripesOf(diagram, out var shown);
@@ -74,7 +80,8 @@ public sealed partial class FreshnessTests
             Assert.True(hasStaleRead == diagram.AltText.Contains(StaleRead), $"Seed {seed}: {diagram}");
             stripes += striped.Count;
 
-            int NumberAt(string node, string key) => int.Parse(store[node].Contents.GetValueOrDefault(key, "0"), CultureInfo.InvariantCulture);
+            int NumberAt(string node, string key) =>
+                int.Parse(store[node].Contents.GetValueOrDefault(key, "0"), CultureInfo.InvariantCulture);
         }
 
         Assert.NotEqual(0, stripes);
@@ -103,7 +110,8 @@ public sealed partial class FreshnessTests
     [Theory]
     [InlineData("new", "left holds “new”, but right holds “old”")]
     [InlineData(null, "left holds nothing, but right holds “old”")]
-    public void Claims_AboutABackupThatMissesAWriteOrADelete_IgnoreItsRoleAndFindTheValueInARecord(string? next, string difference)
+    public void Claims_AboutABackupThatMissesAWriteOrADelete_IgnoreItsRoleAndFindTheValueInARecord(
+        string? next, string difference)
     {
         var sim = TwoReplicas(hasRoles: true);
         sim.AddClient("ann", async ann =>
@@ -124,7 +132,8 @@ public sealed partial class FreshnessTests
         Assert.Contains(difference, text);
     }
 
-    [GeneratedRegex(@"from (?<from>[\d,]+) ms(?: \(out of date from (?<stale>[\d,]+) ms(?: to (?<fresh>[\d,]+) ms|(?<fresh>))\))*(?:; |\.$)", RegexOptions.None, 1000)]
+    [GeneratedRegex(@"from (?<from>[\d,]+) ms(?: \(out of date from (?<stale>[\d,]+) ms(?: to (?<fresh>[\d,]+) ms|(?<fresh>))\))*(?:; |\.$)",
+        RegexOptions.None, 1000)]
     private static partial Regex Bar { get; }
 
     // Everything happens at whole milliseconds, so that the diagram's times are exact.
@@ -140,12 +149,14 @@ public sealed partial class FreshnessTests
         }
 
         var fault = random.Chance(0.5) ? Fault.Isolate(random.Pick(names[1..])) : Fault.Crash(random.Pick(names[1..]));
-        new FaultSchedule(new ScheduledFault(fault, random.Next(100).Milliseconds, random.Next(300).Milliseconds)).Install(sim);
+        new FaultSchedule(new ScheduledFault(fault, random.Next(100).Milliseconds, random.Next(300).Milliseconds))
+            .Install(sim);
         return (sim, store);
     }
 
     /// <summary>Writes 1, 2, 3 and so on, reads each key back from any replica, and reports a read that is behind.</summary>
-    private static async Task UseAsync(StoreClient client, RandomStream random, int requests, bool mayDelete, Action? onBehind = null)
+    private static async Task UseAsync(
+        StoreClient client, RandomStream random, int requests, bool mayDelete, Action? onBehind = null)
     {
         var home = client.Replica;
         try
@@ -167,7 +178,8 @@ public sealed partial class FreshnessTests
         }
     }
 
-    private static HashSet<(string Node, int Ms)> RunAndWatch(Simulation sim, ReplicatedStore store, Func<string, string, bool> isBehind)
+    private static HashSet<(string Node, int Ms)> RunAndWatch(
+        Simulation sim, ReplicatedStore store, Func<string, string, bool> isBehind)
     {
         HashSet<(string, int)> truth = [];
         List<string> behind = [];

@@ -78,7 +78,8 @@ public sealed class LifelinesTests
         Assert.True(svg["ann"].Top < svg["left"].Top && svg["right"].Top < svg["bob"].Top);
 
         IEnumerable<string> ValuesOf(string node) => svg.Texts
-            .Where(text => Math.Abs(text.Baseline - svg[node].Baseline) < 2 && text.Value != node && text.Value != "out of date")
+            .Where(text => Math.Abs(text.Baseline - svg[node].Baseline) < 2
+                && text.Value != node && text.Value != "out of date")
             .OrderBy(text => text.Left).Select(text => text.Value);
     }
 

@@ -95,7 +95,8 @@ internal static class Runs
             if (message.Body is Write)
                 node.Send(peer, new Copy(_value));
             if (message.Request != 0)
-                node.Reply(message, message.Body switch { Read(true) => new Found(_value), Read => _value ?? "nothing", _ => (object)"OK" });
+                node.Reply(message, message.Body switch
+                    { Read(true) => new Found(_value), Read => _value ?? "nothing", _ => (object)"OK" });
         }
     }
 }

@@ -48,7 +48,8 @@ public sealed class StoryboardCaptionTests
 
     [Fact]
     public void CaptionedStoryboard_TheFormerName_DrawsTheSame() => Assert.Equal(
-        Storyboard.WithCaptions(RunElection(), "Logs", [Late]).Svg, CaptionedStoryboard.Of(RunElection(), "Logs", [Late]).Svg);
+        Storyboard.WithCaptions(RunElection(), "Logs", [Late]).Svg,
+            CaptionedStoryboard.Of(RunElection(), "Logs", [Late]).Svg);
 
     private static Trace RunElection()
     {

@@ -14,7 +14,8 @@ public sealed class BodyContentsTests
 
         var sim = Send(() => new Sync(isCopied ? [.. cart] : cart), afterward: () => cart.Add("pen"));
 
-        Assert.Equal(isCopied ? 0 : 1, sim.Warnings.Count(warning => warning.StartsWith("A Sync from ann to sink", StringComparison.Ordinal)));
+        Assert.Equal(isCopied ? 0 : 1,
+            sim.Warnings.Count(warning => warning.StartsWith("A Sync from ann to sink", StringComparison.Ordinal)));
     }
 
     [Fact]
@@ -32,7 +33,8 @@ public sealed class BodyContentsTests
     {
         var calls = 0;
 
-        Assert.Contains("one has id 1 and the other id 2", $"{DeterminismCheck.RunTwice(() => Send(() => new Sync((string[])[$"id {++calls}"])))}");
+        Assert.Contains("one has id 1 and the other id 2",
+            $"{DeterminismCheck.RunTwice(() => Send(() => new Sync((string[])[$"id {++calls}"])))}");
         Assert.NotNull(DeterminismCheck.RunTwice(() => Send(() => new Box { Number = ++calls })));
         Assert.Null(DeterminismCheck.RunTwice(() => Send(() => (new Box(), new Sync(["same"]), new Action(() => calls++)))));
     }

@@ -51,7 +51,8 @@ export class Frame {
     // The step's own label may reach into the dimmed area, so it's cut out of that.
     const mask = shape("clipPath", { id: `around-${this.box.x}-${this.box.y}` });
     mask.append(shape("path", { d: outline(this.box) + outline(ring), "clip-rule": "evenodd" }));
-    this.#marks.append(mask, shape("path", { class: "later", d: later.map(outline).join(""), "clip-path": `url(#${mask.id})` }));
+    this.#marks.append(mask,
+        shape("path", { class: "later", d: later.map(outline).join(""), "clip-path": `url(#${mask.id})` }));
     if (x1 !== undefined) this.#marks.append(shape("path", { class: "arrow", d: `M${x1} ${y1}L${x2} ${y2}` }));
     this.#marks.append(shape("rect", { class: "ring", rx: 9, ...(mark.width > 250 && mark.height > 50 ? mark : ring) }));
     this.center((mark.x + mark.width / 2 - this.box.x) / this.box.width);

@@ -49,7 +49,8 @@ export class DiagramView extends HTMLElement {
   }
 
   #controls(steps: Step[]): HTMLElement {
-    const controls = element("div", { className: "controls", role: "group", ariaLabel: "Step through the diagram" }, this.#zoom);
+    const controls = element("div",
+        { className: "controls", role: "group", ariaLabel: "Step through the diagram" }, this.#zoom);
     controls.part.add("controls");
     if (steps.length < 2) return controls;
     const stepper = new Stepper(steps, (step) => this.show(step));

@@ -82,7 +82,8 @@ export class Engine {
     };
 
     // With 64 MB for new objects, the collector interrupts the compiler less often.
-    const env = { ...process.env, DOTNET_EnableDiagnostics: "0", DOTNET_GCgen0size: "0x4000000", FUNDAMENTALS_EDITOR_CACHE: cache };
+    const runtime = { DOTNET_EnableDiagnostics: "0", DOTNET_GCgen0size: "0x4000000" };
+    const env = { ...process.env, ...runtime, FUNDAMENTALS_EDITOR_CACHE: cache };
     const child = spawn(dotnet, [kernel, "--editor", pipe], { cwd: folder, env, stdio: ["ignore", "ignore", "pipe"], windowsHide: true });
     let errors = "";
     child.stderr.setEncoding("utf8").on("data", (text: string) => { errors = (errors + text).slice(0, 2000); });

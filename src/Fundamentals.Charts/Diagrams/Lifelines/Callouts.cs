@@ -47,7 +47,7 @@ internal static class Callouts
         .Concat(scene.Hops.Where(hop => !hop.IsRoutine && scene.Ends(hop)).Select(hop => Explain(hop, scene)))
         .Concat(scene.Remarks.Select(remark => Explain(remark, scene))).OrderBy(callout => callout.At);
 
-    /// <summary>Gives the author's verdict, or else what made the run fail, or else what the replicas hold at the end if they differ.</summary>
+    /// <summary>Gives the author's verdict, or else what made the run fail, or else how the replicas differ.</summary>
     public static Explanation? Verdict(Scene scene)
     {
         if (scene.Options.Verdict is [_, ..] verdict)
@@ -134,12 +134,14 @@ internal static class Callouts
         var isOld = before.Value != after.Value && after is { Value: not null, State.Store: null } && after.IsStaleAt(at);
         if (isOld && before.Value is { } kept && subject is Remark { IsRestart: true })
         {
-            var loss = $"{actor} restarts without “{Words.Text(kept, after.Value)}”, and is back at “{Words.Text(after.Value!, kept)}”.";
+            var loss = $"{actor} restarts without “{Words.Text(kept, after.Value)}”, "
+                + $"and is back at “{Words.Text(after.Value!, kept)}”.";
             return new Callout(subject, at, 3, loss) { Actor = actor, IsHarm = true };
         }
 
         var isLost = before.Value is { } value && value != after.Value && !scene.Options.IsChosen
-            && subject is Hop { IsBetweenNodes: true } && !scene.Holdings.IsFirst(after) && scene.Holdings.Freshness.IsOnlyCopy(value);
+            && subject is Hop { IsBetweenNodes: true } && !scene.Holdings.IsFirst(after)
+            && scene.Holdings.Freshness.IsOnlyCopy(value);
         var text = $"{actor} {action} and {Effect(before, after)}{(isOld ? ", which is already out of date" : "")}."
             + (isLost ? $" No other replica ever held “{Words.Text(before.Value!, after.Value)}”." : "");
         var priority = (before, after) switch

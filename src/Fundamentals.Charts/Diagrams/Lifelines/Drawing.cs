@@ -87,7 +87,8 @@ internal sealed class Drawing
     private (double Left, double Right) Extent(TimeSpan from, TimeSpan to) =>
         (from <= _scene.From ? _axis.Left : _axis.X(from), _axis.X(to));
 
-    private List<Period> StripesOf(Holding held) => held.Stale.FindAll(stale => stale.From <= _scene.To && stale.To > _scene.From);
+    private List<Period> StripesOf(Holding held) =>
+        held.Stale.FindAll(stale => stale.From <= _scene.To && stale.To > _scene.From);
 
     private void DrawBar(Holding held, double y)
     {
@@ -242,7 +243,8 @@ internal sealed class Drawing
     private void AddRemark(Remark remark)
     {
         var hue = remark.Why is { IsHarm: true } ? Hue.Fault : Hue.Neutral;
-        AddBeside(new Chip(remark.Text, hue, NumberOf(remark)) { Subject = remark }, remark.Line, remark.At, _axis.X(remark.At) + 9);
+        var chip = new Chip(remark.Text, hue, NumberOf(remark)) { Subject = remark };
+        AddBeside(chip, remark.Line, remark.At, _axis.X(remark.At) + 9);
     }
 
     // On the line if it's a plain one, and otherwise just above or below it.
@@ -296,7 +298,8 @@ internal sealed class Drawing
         foreach (var (subject, at, _, text) in Callouts.All(_scene))
         {
             var (number, arrow) = (NumberOf(subject), subject is Hop hop ? PathOf(hop) : default((Spot, Spot To)?));
-            var place = arrow?.To ?? new Spot(_axis.X(at), Y((subject as Remark)?.Line ?? ((FaultSpan)subject).Fault.Nodes[0]));
+            var place = arrow?.To
+                ?? new Spot(_axis.X(at), Y((subject as Remark)?.Line ?? ((FaultSpan)subject).Fault.Nodes[0]));
             var sentence = $"{Words.Time(at)}: {(number > 0 ? _callouts[number - 1].Text : text)}";
             var (now, top) = (place.X + 8, _top - 40);
             _canvas.Markers.AddStep(new(sentence, _labels.Of(subject) ?? Geometry.Around(place, 20, 20), number)

@@ -3,7 +3,7 @@ using Fundamentals.Simulator;
 namespace Fundamentals.Charts.Diagrams;
 
 /// <summary>A stretch of time.</summary>
-/// <remarks>This and its neighbors are classes, because compiling LINQ for each struct slows down the first drawing.</remarks>
+/// <remarks>It's a class, because compiling LINQ for each struct slows down the first drawing.</remarks>
 internal sealed record Period(TimeSpan From, TimeSpan To);
 
 /// <summary>When each replica of a run was out of date, and where replicas differ. It compares data, key by key.</summary>

@@ -50,8 +50,8 @@ internal sealed class HopClassifier(List<Flight> flights, Trace trace, Holdings 
             ?? (carries && held!.IsStaleAt(request.Sent.At) && held.IsStaleAt(flight.Sent.At)));
         var why = options.Explanation(flight.End) ?? options.Explanation(flight.Sent);
         var isEmphasized = why is not null ? true : options.Emphasize?.Invoke(message) ?? (options.IsChosen ? false : null);
-        var isRoutine = options.Routine?.Invoke(message) ?? (change is null && !isStale && _counts[KindOf(flight)] > RoutineCount
-            && (IsBetweenNodes(flight) ? !carries : !options.IsChosen));
+        var isFrequent = _counts[KindOf(flight)] > RoutineCount && (IsBetweenNodes(flight) ? !carries : !options.IsChosen);
+        var isRoutine = options.Routine?.Invoke(message) ?? (isFrequent && change is null && !isStale);
         if (why is { IsHarm: true } && change is var (_, after))
             after.Hue = Hue.Fault;
         return new Hop(flight, change)

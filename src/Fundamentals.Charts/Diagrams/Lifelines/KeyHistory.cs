@@ -26,7 +26,8 @@ internal sealed class KeyHistory
     {
         (_changes, _trace, _calls, _classes) = (changes, trace, calls, trace.StateLog!.Classes);
         var byNode = changes.GroupBy(change => change.Node).ToList();
-        _isEmptyAValue = byNode.TrueForAll(node => node.First().Value is null && _classes[node.Key] == _classes[byNode[0].Key]);
+        _isEmptyAValue = byNode.TrueForAll(node =>
+            node.First().Value is null && _classes[node.Key] == _classes[byNode[0].Key]);
         foreach (var node in byNode)
         {
             _stale[node.Key] = [];
@@ -54,7 +55,8 @@ internal sealed class KeyHistory
             .Where(copy => copy.IsOwner && (copy.Value is not null || _isEmptyAValue)),
     ];
 
-    public bool IsStale(string node, TimeSpan time) => StalePeriods(node).Any(period => period.From <= time && time < period.To);
+    public bool IsStale(string node, TimeSpan time) =>
+        StalePeriods(node).Any(period => period.From <= time && time < period.To);
 
     private void Apply(CopyChange change)
     {
@@ -93,13 +95,15 @@ internal sealed class KeyHistory
         }
 
         // A replica can skip a value, which only the clients' calls then show to be older.
-        foreach (var held in _held.Values.Where(held => held.Value is not null && _calls.Precedes(Key, held.Value, change.Value)))
+        foreach (var held in _held.Values
+            .Where(held => held.Value is not null && _calls.Precedes(Key, held.Value, change.Value)))
             _ages[held.Value!].Replace(_classes[change.Node]);
         var age = AgeOf(change.Value);
         var isForward = !age.Holders.Contains(change.Node) && (old is null || old.Rank < age.Rank);
         if (age.IsReplaced && !IsOldCopy(age, change, cause, isForward))
             age.Forget();
-        else if (old is not null && isForward && (age.Holders.Count == 0 || !_replacements.Contains(new(change.Value, old.Value))))
+        else if (old is not null && isForward
+            && (age.Holders.Count == 0 || !_replacements.Contains(new(change.Value, old.Value))))
             old.Replace(_classes[change.Node]);
     }
 

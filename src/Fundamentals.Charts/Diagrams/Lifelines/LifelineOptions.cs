@@ -13,7 +13,7 @@ public sealed record LifelineOptions
     /// Gets a function that says why an event matters, or returns null for the others. Each sentence is numbered at its
     /// message, timer, note or fault, and appears only if that event is in the picture. Default: none.
     /// </summary>
-    /// <example><c>Explain = e => e is { Kind: TraceKind.Drop, Message.Body: Copy } ? "Nothing resends it." : null</c></example>
+    /// <example><c>Explain = e => e.Kind == TraceKind.Drop ? "Nothing resends it." : null</c></example>
     public Func<TraceEvent, string?>? Explain { get; init; }
 
     /// <summary>Gets the same for events that do harm, which are drawn in red with what they store. Default: none.</summary>

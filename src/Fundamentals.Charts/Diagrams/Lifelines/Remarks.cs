@@ -2,7 +2,7 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Charts.Diagrams;
 
-/// <summary>Something that happens on one line: a note, a timeout, a notable timer, or a restart that changes the node.</summary>
+/// <summary>An event on one line: a note, a timeout, a notable timer, or a restart that changes the node.</summary>
 /// <param name="Line">The node or client.</param>
 /// <param name="At">The time.</param>
 /// <param name="Text">Its label.</param>
@@ -27,7 +27,8 @@ internal static class Remarks
         List<Remark> remarks = [];
         foreach (var happened in trace.Events)
         {
-            if (Of(happened, holdings, options, rareTimers) is { } remark && !(remarks is [.., var previous] && previous.Repeats(remark)))
+            if (Of(happened, holdings, options, rareTimers) is { } remark
+                && !(remarks is [.., var previous] && previous.Repeats(remark)))
                 remarks.Add(remark);
         }
 
@@ -35,8 +36,9 @@ internal static class Remarks
             return remarks;
         foreach (var (before, after) in holdings.Restarts)
         {
-            if (after.From >= first.At && after.From <= last.At)
-                remarks.Add(new Remark(after.Node, after.From, "restarts", "restarts") { Change = (before, after), IsRestart = true });
+            var restart = new Remark(after.Node, after.From, "restarts", "restarts") { IsRestart = true };
+            if (restart.At >= first.At && restart.At <= last.At)
+                remarks.Add(restart with { Change = (before, after) });
         }
 
         return [.. remarks.OrderBy(remark => remark.At)];
@@ -60,7 +62,8 @@ internal static class Remarks
 
     private static Remark? Of(TraceEvent happened, Holdings holdings, LifelineOptions options, HashSet<long> rareTimers)
     {
-        if (happened is not ({ Kind: TraceKind.Note, Detail: not Client.Done } or { Kind: TraceKind.Timeout or TraceKind.Timer }))
+        if (happened is not ({ Kind: TraceKind.Note, Detail: not Client.Done }
+            or { Kind: TraceKind.Timeout or TraceKind.Timer }))
             return null;
 
         // A timeout has the request as its message, and a sentence about that request isn't about the timeout.

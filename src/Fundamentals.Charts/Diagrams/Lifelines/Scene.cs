@@ -10,11 +10,10 @@ namespace Fundamentals.Charts.Diagrams;
 /// <param name="Holdings">What the nodes held.</param>
 /// <param name="Hops">The messages, in the order they were sent.</param>
 /// <param name="Remarks">The notes and timeouts, in order.</param>
-internal sealed record Scene(
+internal sealed partial record Scene(
     Trace Trace, List<string> Lines, Holdings Holdings, List<Hop> Hops, List<Remark> Remarks)
 {
     private const int MaxLines = 10;
-    private const int MaxRoutine = 90;
 
     public TimeSpan From { get; private init; }
 
@@ -35,7 +34,8 @@ internal sealed record Scene(
     public LifelineOptions Options { get; private init; } = null!;
 
     /// <summary>Gets what made the run fail, if it did and the scene includes its end.</summary>
-    public string? Failure => Trace.Whole is { Failure: { } failure, Events: [.., var last] } && To >= last.At ? failure : null;
+    public string? Failure =>
+        Trace.Whole is { Failure: { } failure, Events: [.., var last] } && To >= last.At ? failure : null;
 
     public IReadOnlyList<FaultSpan> Faults { get; private init; } = [];
 
@@ -71,16 +71,6 @@ internal sealed record Scene(
         };
     }
 
-    /// <summary>
-    /// Keeps so many messages, notes, faults, periods and bars on a line. They're the first ones, unless that would leave
-    /// out the first harm, the end of a failed run or else the first fault.
-    /// </summary>
-    public Scene Shortened(int limit)
-    {
-        var start = Window(From, limit);
-        return start.To == To ? start : Focus(limit, start);
-    }
-
     /// <summary>Lists what a line holds during the scene. A value that lasted no time has no bar.</summary>
     public IEnumerable<Holding> Bars(string line) =>
         Holdings.Of(line).TakeWhile(held => held.From <= To).Where(held => held.To > From && held.To > held.From);
@@ -95,57 +85,8 @@ internal sealed record Scene(
 
     /// <summary>Explains a fault, if the author has a sentence for it.</summary>
     public Explanation? Why(FaultSpan span) => !Options.IsChosen ? null : Options.Explanation(Trace.Whole.Events.First(
-        happened => happened.At == span.Begin && happened.Detail is FaultChange { Begins: true } change && change.Fault == span.Fault));
-
-    private Scene Focus(int limit, Scene start)
-    {
-        var harm = Hops.Where(hop => hop.IsHarm).Select(hop => (TimeSpan?)hop.Ended)
-            .Concat(Remarks.Where(remark => remark.Why is { IsHarm: true }).Select(remark => (TimeSpan?)remark.At)).Min()
-            ?? (Options.IsFailure || Failure is not null ? To : null);
-        if ((harm ?? Faults.FirstOrDefault(fault => fault.Begin >= From)?.Begin) is not { } focus)
-            return start;
-
-        // What leads up to harm matters most, and so does what follows a fault.
-        var lead = harm is null ? limit / 4 : limit * 3 / 4;
-        var earliest = Series().SelectMany(times => times.Where(time => time < focus).Reverse().Skip(lead).Take(1))
-            .Select(time => time + TimeSpan.FromTicks(1)).Append(From).Max();
-        if (earliest == From || (harm is not null && start.To >= focus))
-            return start;
-        return Window(Series().SelectMany(times => times).Where(time => time >= earliest).Append(focus).Min(), limit);
-    }
-
-    private IEnumerable<TimeSpan>[] Series() =>
-    [
-        Hops.Where(hop => !hop.IsRoutine).Select(hop => hop.Sent),
-        Remarks.Select(remark => remark.At),
-        Faults.Select(fault => fault.From),
-        Periods.Select(period => period.From),
-        .. Lines.Select(line => Bars(line).Select(held => held.From)),
-    ];
-
-    private Scene Window(TimeSpan from, int limit)
-    {
-        var isLate = from > From;
-        var to = Series().SelectMany(times => times.Where(time => !isLate || time >= from).Skip(limit).Take(1)).Append(To).Min();
-        to = to < from ? from : to;
-        var sent = Hops.FindAll(hop => hop.Sent <= to && (!isLate || hop.Sent >= from));
-        var routine = sent.FindAll(hop => hop.IsRoutine);
-        var hops = sent.Where(hop => !hop.IsRoutine).Take(limit)
-            .Concat(routine.Where((_, i) => i % ((routine.Count / MaxRoutine) + 1) == 0))
-            .OrderBy(hop => hop.Flight.Sent.Id).ToList();
-        return this with
-        {
-            From = from,
-            To = to,
-            Hops = hops,
-            Remarks = [.. Remarks.Where(remark => remark.At >= from && remark.At <= to).Take(limit)],
-            Faults = [.. Faults.Where(fault => fault.To >= from && fault.From <= to).TakeLast(limit)],
-            Periods = [.. Periods.Where(period => period.To >= from && period.From <= to).Take(limit)],
-            OmittedMessages = OmittedMessages + Hops.Count - hops.Count,
-            IsCutShort = to < To,
-            StartsLate = isLate,
-        };
-    }
+        happened => happened.At == span.Begin && happened.Detail is FaultChange { Begins: true } change
+            && change.Fault == span.Fault));
 
     // If there are too many, the lines go to the first stale read and the first faults, and then to whatever those talk to.
     private static List<string> Choose(List<string> active, Trace trace, IReadOnlyList<Flight> flights, Holdings holdings)
@@ -154,7 +95,8 @@ internal sealed record Scene(
             return active;
         var messages = flights.Select(flight => flight.Message).ToList();
         var involved = messages.Where(message => holdings.Calls.IsStale(message) == true).Take(1).SelectMany(Ends)
-            .Concat(Barriers.Victims(trace.Events.Select(happened => (happened.Detail as FaultChange)?.Fault).OfType<Fault>()))
+            .Concat(Barriers.Victims(
+                trace.Events.Select(happened => (happened.Detail as FaultChange)?.Fault).OfType<Fault>()))
             .Intersect(active).Take(MaxLines / 2).ToList();
         var chosen = involved.Concat(messages.Where(message => Ends(message).Any(involved.Contains)).SelectMany(Ends))
             .Union(active).Take(MaxLines).ToHashSet();

@@ -3,11 +3,13 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>The text around a lifelines diagram, and its text alternative.</summary>
 internal static class SceneText
 {
-    private const int MaxListedLabels = 6;
+    private const int MaxListedLabels = 8;
+    private const string ChooseAPart = "Choose a shorter part with trace.Between(from, to).";
 
     public static string HowToRead(Scene scene) =>
         (scene.Lines.Exists(scene.Holdings.Has) ? "Each bar shows what a node holds." : "Each arrow is a message.")
-        + (scene.Lines.SelectMany(scene.Bars).Any(held => held.Stale.Exists(stale => stale.From <= scene.To && stale.To > scene.From))
+        + (scene.Lines.SelectMany(scene.Bars)
+            .Any(held => held.Stale.Exists(stale => stale.From <= scene.To && stale.To > scene.From))
             ? " Stripes mean out of date." : "")
         + (scene.Hops.Exists(hop => hop.IsRoutine) ? " Faint arrows are routine messages." : "")
         + (scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop)) ? " Dashed lines are in flight." : "")
@@ -34,7 +36,7 @@ internal static class SceneText
         if (scene.StartsLate)
             yield return $"Not shown: the run before {Words.Time(scene.From)}.";
         if (scene.IsCutShort)
-            yield return $"The run continues after {Words.Time(scene.To)}. Choose a shorter part with trace.Between(from, to).";
+            yield return $"The run continues after {Words.Time(scene.To)}. {ChooseAPart}";
     }
 
     public static string AltText(Scene scene, string title, List<Callout> callouts)

@@ -67,7 +67,7 @@ internal sealed class StoreCalls
             return;
         if (!isWrite)
         {
-            _reads[request.Request] = new Read(key, OverwrittenBefore: _latestAcknowledged.GetValueOrDefault(key)?.Start ?? 0);
+            _reads[request.Request] = new Read(key, _latestAcknowledged.GetValueOrDefault(key)?.Start ?? 0);
             return;
         }
 

@@ -81,7 +81,8 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
     private static IEnumerable<string> Changes(string name, NodeState? before, NodeState now)
     {
         var leads = now.Role == "leader";
-        if (before?.Log.FirstOrDefault(old => now.Log.Any(entry => entry.Index == old.Index && entry.Term != old.Term)) is { } lost)
+        if (before?.Log.FirstOrDefault(old => now.Log.Any(entry => entry.Index == old.Index && entry.Term != old.Term))
+            is { } lost)
             yield return $"{name} has overwritten entry {lost.Index}, so its “{Words.Text(lost.Command)}” is gone.";
         if (before is not null && leads && (before.Role, before.Term) != (now.Role, now.Term))
             yield return $"{name} has become the leader{(now.Term is { } term ? $" of term {term}" : "")}.";

@@ -52,7 +52,7 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
             else if (panel.HasLogs)
                 DrawLog(corner, state, first);
             else
-                DrawValue(corner, ValueOf(state, panel), state.Value is null ? Hue.Empty : Hue.OfVersion(colorOf(state.Value)));
+                DrawValue(corner, ValueOf(state, panel), Hue.OfVersion(state.Value is null ? -1 : colorOf(state.Value)));
             if (BarrierAbove(panel, row) is { } fault)
                 DrawBarrier(corner with { Y = corner.Y - (BarrierHeight / 2) - 3 }, fault, box);
         }

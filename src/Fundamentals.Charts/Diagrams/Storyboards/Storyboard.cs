@@ -32,7 +32,8 @@ public static class Storyboard
         params IReadOnlyList<(TimeSpan At, string Heading)> moments)
     {
         ArgumentNullException.ThrowIfNull(moments);
-        return WithCaptions(trace, title, [.. moments.Select(moment => new CaptionedMoment(moment.At, moment.Heading, ""))], colorOf);
+        var uncaptioned = moments.Select(moment => new CaptionedMoment(moment.At, moment.Heading, Caption: ""));
+        return WithCaptions(trace, title, [.. uncaptioned], colorOf);
     }
 
     /// <summary>Draws a run with your own captions, which can say why. Compute any that depend on its result.</summary>

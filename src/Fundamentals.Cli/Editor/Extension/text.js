@@ -69,14 +69,15 @@ p { margin: 0; padding: 2px 10px; overflow-wrap: anywhere; }
 .heading { font-size: 17px; font-weight: 700; line-height: 1.25; }
 .key, .note, .count { font-size: 13px; color: var(--quiet); }
 .sentence { display: flex; gap: 8px; }
-.sentence b { flex: none; width: 20px; height: 20px; text-align: center; color: var(--paper); background: var(--ink); border-radius: 50%; }
+.sentence b { flex: none; width: 20px; height: 20px; text-align: center; }
+.sentence b { color: var(--paper); background: var(--ink); border-radius: 50%; }
 .verdict { font-weight: 700; }
 .harm { color: light-dark(#b9241a, #ff9084); }
 
 .controls { display: flex; flex-wrap: wrap; align-items: center; gap: 6px; padding: 2px 10px 8px; }
 .controls:not(:has(button:not([hidden]))) { display: none; }
-button { min-width: 58px; min-height: 28px; padding: 0 10px; font: inherit; font-size: 13px; color: inherit; cursor: pointer; }
-button { background: none; border: 1px solid var(--quiet); border-radius: 99px; }
+button { min-width: 58px; min-height: 28px; padding: 0 10px; font: inherit; font-size: 13px; }
+button { color: inherit; cursor: pointer; background: none; border: 1px solid var(--quiet); border-radius: 99px; }
 :focus-visible { outline: 3px solid var(--mark); outline-offset: 1px; }
 .zoom { margin-left: auto; }
 .caption { flex: 1 0 100%; padding: 0; }

@@ -42,12 +42,18 @@ internal sealed class OwnFields(Type type)
     private static bool IsPlain(Type type) => type == typeof(string) || type.GetMethod("<Clone>$") is not null
         || (type.IsValueType && type.GenericTypeArguments.All(IsPlain));
 
+    // Enumerating anything else could throw, as a default ImmutableArray does, or never end.
+    private static bool IsCollection(Type type) => type.IsArray || type.Namespace == "System.Collections.Generic";
+
+    private static int Count(IEnumerable items) => (items as ICollection)?.Count ?? items.Cast<object?>().Count();
+
     /// <summary>Writes a field only when it has changed, because doing so after every handler is slow in a browser.</summary>
     private sealed class Reader(FieldInfo field)
     {
-        private readonly bool _isComparable = IsPlain(field.FieldType)
-            || (field.FieldType.IsAssignableTo(typeof(IEnumerable)) && field.FieldType.GenericTypeArguments is [_, ..] items
-                && items.All(IsPlain));
+        // A record can change in place, but those in a collection, such as log entries, are taken to be immutable.
+        private readonly bool _isComparable = field.FieldType.IsAssignableTo(typeof(IEnumerable))
+            ? field.FieldType == typeof(string) || (field.FieldType.GenericTypeArguments is [_, ..] items && items.All(IsPlain))
+            : field.FieldType.IsValueType && IsPlain(field.FieldType);
 
         private List<object?>? _seen;
         private OwnField _text;
@@ -55,10 +61,8 @@ internal sealed class OwnFields(Type type)
         public OwnField Read(object node)
         {
             var value = field.GetValue(node);
-
-            // Enumerating anything but a collection could throw, as a default ImmutableArray does, or never end.
-            List<object?> now = value is IEnumerable items and not ValueType && value.GetType().Namespace == "System.Collections.Generic"
-                ? [(value as ICollection)?.Count ?? items.Cast<object?>().Count(), .. items.Cast<object?>().Take(ComparedItems)]
+            List<object?> now = value is IEnumerable items && IsCollection(value.GetType())
+                ? [Count(items), .. items.Cast<object?>().Take(ComparedItems)]
                 : [value];
             if (_isComparable && _seen is not null && now.SequenceEqual(_seen))
                 return _text;

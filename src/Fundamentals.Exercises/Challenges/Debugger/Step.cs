@@ -61,7 +61,8 @@ internal sealed class Step(StepKind kind, TraceEvent happened)
                 if (call.Fields is not { } now)
                     continue;
                 steps[^1].FieldChanges.AddRange((fields.GetValueOrDefault(call.Node) ?? []).Zip(now)
-                    .Where(pair => pair.First != pair.Second).Select(pair => (pair.First.Name, pair.First.Value, pair.Second.Value)));
+                    .Where(pair => pair.First != pair.Second)
+                    .Select(pair => (pair.First.Name, pair.First.Value, pair.Second.Value)));
                 fields[call.Node] = now;
             }
         }
