@@ -70,6 +70,16 @@ internal static partial class CellErrors
 
     private static void AddException(ImmutableArray<string>.Builder lines, Exception failure, string caused)
     {
+        // A wrapper that only adds circumstances to its cause, as a simulation's does, would bury what went wrong.
+        if (failure.InnerException is { } inner && $"{inner.GetType().Name}: {inner.Message}" is var quote
+            && failure.Message.Contains(quote, StringComparison.Ordinal))
+        {
+            AddException(lines, inner, caused);
+            lines.Add($"{Dim}{failure.GetType().Name}: {failure.Message.Replace(quote, "…", StringComparison.Ordinal)}{Plain}");
+            AddFrames(lines, Frames(failure));
+            return;
+        }
+
         lines.Add($"{caused}{Red}{failure.GetType().Name}{Plain}: {failure.Message}");
         AddFrames(lines, Frames(failure));
         IEnumerable<Exception> causes = failure is AggregateException several ? several.InnerExceptions

@@ -97,6 +97,14 @@ public sealed partial class CellErrorTests : IDisposable
     }
 
     [Fact]
+    public async Task Run_ExceptionThatQuotesItsCause_StartsWithTheCause()
+    {
+        var error = await _session.ErrorAsync(
+            "throw new Exception(\"Node a failed: TimeoutException: slow. Seed 1.\", new TimeoutException(\"slow.\"));");
+        Assert.Equal("TimeoutException: slow.\nException: Node a failed: … Seed 1.\n   at Cell 1, line 1", Plain(error));
+    }
+
+    [Fact]
     public async Task Run_SeveralExceptionsAtOnce_ShowsEach()
     {
         var error = await _session.ErrorAsync("Task.WaitAll(Task.Run(() => throw new InvalidOperationException(\"a\")), Task.Run(() => throw new TimeoutException(\"b\", new IOException(\"c\"))));");
