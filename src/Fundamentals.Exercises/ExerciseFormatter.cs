@@ -6,6 +6,7 @@ namespace Fundamentals.Exercises;
 public static class ExerciseFormatter
 {
     /// <summary>Registers the forms of <see cref="CheckResult"/>, <see cref="Hint"/> and <see cref="ChapterProgress"/>. Calling it again changes nothing.</summary>
+    /// <remarks>In Polyglot Notebooks, it also hides warnings about the stubs' nullable annotations and unused members.</remarks>
     public static void Register()
     {
         Register<CheckResult>(ExerciseHtml.Of);
@@ -13,6 +14,7 @@ public static class ExerciseFormatter
         Register<ChapterProgress>(ExerciseHtml.Of);
         Register<ScoreTable>(table => table.ToHtml());
         Register<Scorecard>(card => Scorecard.Compare(card).ToHtml());
+        DotNetInteractive.HideStrayWarnings();
     }
 
     private static void Register<T>(Func<T, string> html)

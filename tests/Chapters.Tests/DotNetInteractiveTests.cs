@@ -1,3 +1,4 @@
+using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests;
@@ -21,6 +22,8 @@ public sealed class DotNetInteractiveTests
                 Assert.Equal(expected.Charts(), actual.Charts());
                 // Where it gives text at all: a table is HTML alone there.
                 Assert.All(Texts(actual), text => Assert.Contains(text, Texts(expected)));
+                Assert.DoesNotContain(actual.Outputs, output => output is StreamOutput { Name: StreamName.Stderr });
+                Assert.Equal(expected.Results().Any(), actual.Results().Any());
             }
 
             Assert.True(executed.Cells.Any(cell => cell.HasPicture()), $"{chapter} showed no chart or diagram.");
