@@ -37,6 +37,7 @@ public static class BrokenRuleTests
         [InlineData("leased-replica draw-lease", "Node.Now < LeaseExpiry", "true", "confirms an order without a lease")]
         [InlineData("monitor draw-lease", "1200.", "500.", "^West takes over 367 ms before East 1's lease ends")]
         [InlineData("monitor draw-failover split-brain", "1200.", "3000.", "(?s)^No confirmed order is lost(?!.*promoted)")]
+        [InlineData("replica draw-failover split-brain", "message.Epoch < Epoch", "false", "(?s)^The logs still differ(?!.*replaces)")]
         [InlineData("fenced pause-length", "save.Token >= HighestToken", "true", "final status is “ship it”")]
         [InlineData("merkle-hash merkle-tree", "\"book\", \"rug\", \"empty\"", "\"empty\", \"rug\", \"lamp\"", "3 and 4 match")]
         public Task Experiment_WithARuleBroken_ShowsIt(string cells, string rule, string broken, string result) =>

@@ -206,8 +206,18 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
     [InlineData("OrderLamp(syncFollowers: 2).Picture", "Ann waits 62 ms, until 3 of 3 copies are stored")]
     [InlineData("try { OrderLamp(3); } catch (ArgumentException e) { return e.Message; }", "SyncFollowers must be from 0 to 2")]
     [InlineData("RunWorkers(new OrderTable(), pauseSeconds: 0.5)", "The order's final status is “canceled”")]
+    [InlineData("""CountLosses<LeasedReplica>(0, ["Monitor"], seconds: 2).Bars[0].Note""", "9 confirmed, 0 lost")]
+    [InlineData("""try { CountLosses<Replica>(0, ["East1"]); } catch (ArgumentException e) { return e.Message; }""", "Cut off some of")]
     public async Task Experiment_WithOtherArguments_SaysWhatHappens(string code, string expected) =>
         Assert.StartsWith(expected, await chapter.RunAsync(code));
+
+    [Fact]
+    public async Task DrawFailover_WaitingForAFollower_SaysWhyBobsOrderIsNotConfirmed() =>
+        Assert.Contains("West waits for 2 copies, but has 1.", await chapter.RunAsync("DrawFailover(syncFollowers: 1)"));
+
+    [Fact]
+    public async Task RunWorkers_WithoutAPause_DrawsNone() =>
+        Assert.DoesNotMatch("paused|replaces", await chapter.RunAsync("RunWorkers(new OrderTable(), pauseSeconds: 0)"));
 
     [Fact]
     public async Task FencingListing_OldHolderWritesAfterTheNewOneRecordsItsToken_ChangesNoRow()
@@ -241,8 +251,8 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
         {
             await RunCellsAsync(
                 "setup", "system", "messages", "replica-base", "replica", "monitor-base", "build-shop", "draw-order",
-                "monitor", "leased-replica", "careful-monitor", "count-losses", "lock-service", "set-status",
-                "draw-workers", "fenced", "cart-messages", "cart-node", "merkle-hash");
+                "monitor", "draw-failover", "leased-replica", "careful-monitor", "count-losses", "lock-service",
+                "set-status", "draw-workers", "fenced", "cart-messages", "cart-node", "merkle-hash");
             await RunAsync(string.Join('\n', UnstagedFaults.Cell, RandomPartitions, UnstagedRuns));
         }
     }
