@@ -159,6 +159,24 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
         Assert.Equal(timesOut, shown.Text.Contains("times out", StringComparison.Ordinal));
     }
 
+    [Theory]
+    [InlineData("""state.Holder is not null => (state, new LockResponse("denied"))""", "Job A doesn't get the lock back")]
+    [InlineData("""state.Holder == "Job A" => (state, new LockResponse("granted", state.Token))""", "The late release frees")]
+    public async Task LateRelease_WithAnotherRuleForAcquiringAgain_IsDescribedTruthfully(string rule, string title) =>
+        Assert.StartsWith(title, await chapter.RunAsync($$"""
+            DelayOneRelease((state, command) => command switch
+            {
+                Acquire when {{rule}},
+                _ => ApplyWithTokenCheck(state, command),
+            })
+            """));
+
+    [Theory]
+    [InlineData("RunElection(0, 200, 155)", "An election timeout must be at least 1 ms.")]
+    [InlineData("RunElections(2, 4, trials: 1)", "With these timeouts, there's no stable leader to crash.")]
+    public async Task Election_WithImpossibleTimeouts_SaysSo(string call, string message) =>
+        Assert.Equal(message, await chapter.RunAsync($"try {{ {call}; }} catch (ArgumentException e) {{ return e.Message; }}"));
+
     [Fact]
     public async Task Figure8_ChangedAsThePromptSays_OverwritesOnlyAnUncommittedEntry()
     {
@@ -179,7 +197,7 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
                 "setup", "system", "lock-messages", "simple-lock", "raft-messages", "server-state", "server-base",
                 "electing-server", "start-night", "draw-election", "log-server", "ask-for-lock", "ask-both-leaders",
                 "crash-after-grant", "raft-server", "run-late-release", "delay-one-release", "token-check",
-                "staged-cluster", "stage-figure-8");
+                "stage-figure-8", "run-elections");
             await RunAsync(string.Join('\n', UnstagedFaults.Cell, UnstagedNights));
         }
     }
