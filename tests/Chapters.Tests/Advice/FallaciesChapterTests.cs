@@ -24,6 +24,7 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
                     await shop.Delay(1.Hours);
                 }
                 var link = new LinkOptions { Loss = 0.2, Latency = Latency.LogNormal(50.Milliseconds, 1.5) };
+                ResetPayments();
                 Simulate(faults.Seed, link, RunShop, ("payment", HttpService.From(handler)), ("idle", HttpService.From(handler)));
                 return confirmed is [] || charges.Distinct().Count() < charges.Count || confirmed.Except(charges).Any();
             });
@@ -160,7 +161,7 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     {
         public override async ValueTask InitializeAsync()
         {
-            await RunCellsAsync("setup", "world-run", "naive", "buy-run", "retry-loop", "key-check");
+            await RunCellsAsync("setup", "simulate", "world-run", "naive", "buy-run", "retry-loop", "key-check");
             await RunAsync(UnstagedFaults.Cell);
         }
     }

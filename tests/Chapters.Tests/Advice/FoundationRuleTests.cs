@@ -7,8 +7,8 @@ namespace Chapters.Tests.Advice;
 public sealed class FoundationRuleTests : IAsyncLifetime
 {
     private const string Carts = "messages store-run end-of-a-race versioned-cart versioned draw-retries versioned-run";
-    private const string Payments = "world-run naive buy-run retry-loop key-check naive-run retry-run key-table";
-    private const string Retry = "world-run draw-payment buy-run retry-loop key-check single-charge";
+    private const string Payments = "simulate world-run naive buy-run retry-loop key-check naive-run retry-run key-table";
+    private const string Retry = "simulate world-run draw-payment buy-run retry-loop key-check single-charge";
     private const string Stores = "messages replica local-store shop draw majority-store";
     private const string Sale = $"{Stores} available-run sale serve-run";
     private const string Atms = $"{Stores} available-run atms money-table";
@@ -35,12 +35,12 @@ public sealed class FoundationRuleTests : IAsyncLifetime
     [InlineData(Payments, "Key\", orderId)", "Key\", $\"{shop.Now}\")", "Retries and key +0 +0 +51")]
     [InlineData(Payments, "retry <= 5", "retry <= 0", "Retries and key +95 +49")]
     [InlineData(Payments, "return PaymentResult.Unknown;", "return PaymentResult.Declined;", "Retries and key +95 +49")]
-    [InlineData("world-run address-book count-failures", "expiresAt = shop.Now;", "{ }", "True +51")]
+    [InlineData("address-book move-chart", "expiresAt = shop.Now;", "{ }", "evict: 4 lookups.*lowest 0 at 57 s")]
     [InlineData("webhooks sign", "ComputeMac(text), mac)", "mac, mac)", "ship order 7 and order 8")]
     [InlineData("webhooks sign mac eve-run", " && seenNonces.Add(nonce)", "", "nonce +nothing +20 EUR to Bob, and")]
     [InlineData("webhooks sign mac eve-run", "IsAuthentic(order, mac) &&", "", "nonce +20 EUR to Eve")]
     [InlineData(Retry, "timeout: 200.Milliseconds", "timeout: 1.Seconds", "times out after 1000 ms")]
-    [InlineData(Retry, "if (processedKeys.Add(key))", "", "(?s)charged 2 times.*takes this request for a new payment")]
+    [InlineData(Retry, "if (processedKeys.Add(key))", "", "(?s)charged 2 times.*takes the retry for a new payment")]
     [InlineData("webhooks sign", "ComputeMac(text), mac)", "mac, mac)", "With IsAuthentic, Eve gets a book")]
     public Task Fallacies(string cells, string find, string replace, string result) =>
         AssertEditShowsAsync("01-fallacies", cells, find, replace, result);

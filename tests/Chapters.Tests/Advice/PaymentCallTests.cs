@@ -80,7 +80,7 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
     {
         public override async ValueTask InitializeAsync()
         {
-            await RunCellsAsync("setup", "world-run", "buy-run", "retry-loop", "key-check", "retry");
+            await RunCellsAsync("setup", "simulate", "world-run", "buy-run", "retry-loop", "key-check", "retry");
             await RunAsync("""
                 string PayOnce(Func<Client, string, Task<PaymentResult>> pay, Func<HttpCall, HttpReply> handler)
                 {
@@ -88,6 +88,7 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
                     var requestCount = 0;
                     var service = HttpService.From(request => { requestCount++; return handler(request); });
                     async Task RunShop(Client shop) => result = await pay(shop, "order 1");
+                    ResetPayments();
                     Simulate(new(), RunShop, ("payment", service));
                     return $"{result} after {requestCount}";
                 }
