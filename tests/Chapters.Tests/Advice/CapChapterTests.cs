@@ -95,6 +95,43 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
         await chapter.RunAsync(chapter.Source("money-table").Replace("1000", "0", StringComparison.Ordinal)));
 
     [Fact]
+    public async Task Withdraw_MuchLaterInTokyo_StillMeetsThePartition() => Assert.Matches(
+        "CP +gets 80 euros +gets an error +20",
+        await chapter.RunAsync(chapter.Source("money-table").Replace("1000", "10_000", StringComparison.Ordinal)));
+
+    [Theory]
+    [Trait("Runs", "InFull")]
+    [InlineData("CompareSales(local, majority, partitionSeconds: 60)", "The partition can last from 0 to 20 s")]
+    [InlineData("SellLastTicket(local, bobCity: \"Berlin\")", "Bob's city must be one of Paris, Oslo, Tokyo")]
+    public async Task Experiment_WithAnImpossibleSetting_SaysSo(string call, string message)
+    {
+        await chapter.RunCellsAsync("sale");
+
+        Assert.StartsWith(message, await chapter.RunAsync($$"""
+            var complaint = "";
+            try { {{call}}; }
+            catch (ArgumentException error) { complaint = error.Message; }
+            complaint
+            """));
+    }
+
+    [Fact]
+    public async Task DrawRace_WithAStoreThatAsksTwice_CountsEachReplicaOnce()
+    {
+        var text = await chapter.RunAsync("""
+            class RereadingStore(IStore store) : IStore
+            {
+                public async Task<string> Read() => (await Task.WhenAll(store.Read(), store.Read()))[0];
+                public Task Write(string value) => store.Write(value);
+            }
+            DrawRace(SellLastTicket((app, city) => new RereadingStore(majority(app, city))))
+            """);
+
+        Assert.Contains("“1 left” from 2 of 3", text);
+        Assert.Contains("“1 left” from 1 of 3", text);
+    }
+
+    [Fact]
     public async Task LocalStore_UnderPartitions_AlwaysRespondsAndConvergesButIsStale() =>
         Assert.Equal("stale read", await chapter.RunAsync("FindFlaws(local)"));
 

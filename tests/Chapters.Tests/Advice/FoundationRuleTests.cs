@@ -53,6 +53,7 @@ public sealed class FoundationRuleTests : IAsyncLifetime
     [InlineData(Atms, "node.Send(city, new Put(held));", "{ }", "20 or 100 or 30")]
     [InlineData(Atms, "put.Copy.CompareTo(held) > 0", "true", "AP +gets 80 euros +gets 70 euros +(?!30\n| )")]
     [InlineData($"{Stores} available-run", "100.Milliseconds", "30.Milliseconds", "60 ms Paris → Tokyo: Put sold out \\(lost")]
+    [InlineData(Sale, "await firstRemoteCall]", ".. await Task.WhenAll(remoteCalls)]", "100% fail")]
     [InlineData($"{Atms} money-story", "balance < euros", "euros < 75", "pays out 80 euros, and the balance ends at 20")]
     public Task Cap(string cells, string find, string replace, string result) =>
         AssertEditShowsAsync("02-cap", cells, find, replace, result);
