@@ -71,7 +71,7 @@ public sealed class FoundationRuleTests : IAsyncLifetime
     [InlineData("both-wait", "waitFor: r", "waitFor: 1", "sees “active”")]
     [InlineData("read-twice repaired", "await WriteCard(app, newest", "_ = WriteCard(app, newest", "and then “active”")]
     [InlineData("read-twice repaired", "newest, w: 2", "newest, w: 1", "and then “active”")]
-    [InlineData("reactivate next-version", "newest.Version / 10 + 1", "1", "the checkout sees “active”")]
+    [InlineData("reactivate next-version", "newest.Version / 10 + 1", "1", "sees “active”")]
     [InlineData("reactivate next-version two-writers", " + writerId", "", "Tokyo +active v10")]
     [InlineData("reactivate next-version two-writers", "writerId: 3", "writerId: 7", "Tokyo +active v17")]
     [InlineData("reactivate next-version two-writers", " && copy.Version > held.Version", "", "Frankfurt +active v13")]

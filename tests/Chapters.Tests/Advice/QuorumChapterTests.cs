@@ -65,9 +65,9 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     }
 
     [Theory]
-    [InlineData("- 500", "- 200", "checkout sees “frozen”", "drops Ann's write")]
-    [InlineData("- 500", "- 300", "doesn't beat 1000", "stores Ann's write")]
-    [InlineData("return WriteCard", "return Task.CompletedTask; //", "Ann writes “nothing”", "drops Ann's write")]
+    [InlineData("- 500", "- 200", "sees “frozen”", "drops")]
+    [InlineData("- 500", "- 300", "keeps “active v1000” and drops “frozen v1000”", "already has")]
+    [InlineData("return WriteCard", "return Task.CompletedTask; //", "Ann waits 0 ms", "drops")]
     public async Task SlowClock_Edited_SaysOnlyWhatHappened(string find, string replace, string said, string unsaid)
     {
         var text = await chapter.RunAsync(chapter.Source("slow-clock").Replace(find, replace, StringComparison.Ordinal));
@@ -85,6 +85,28 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
         Assert.DoesNotContain("is told", text);
         Assert.DoesNotContain("had to overlap", text);
     }
+
+    [Theory]
+    [InlineData("w: 1, r: 1, distance: 0", "With 1 of 3 responses in", "had to overlap")]
+    [InlineData("w: 1, r: 1, down: \"Tokyo\"", "Ann waits 1 ms", "times out")]
+    [InlineData("w: 1, r: 3, down: \"Tokyo\"", "The checkout times out.", "sees")]
+    public async Task Draw_AnotherRun_CountsOnlyTheCallsThatWereWaitedFor(string arguments, string said, string unsaid)
+    {
+        var text = await chapter.RunAsync($"Draw(FreezeThenPay({arguments}))");
+
+        Assert.Contains(said, text);
+        Assert.DoesNotContain(unsaid, text);
+    }
+
+    [Fact]
+    public async Task SlowClock_WithAQuorumAboveN_SaysSo() => Assert.Equal(
+        "A quorum can't exceed N, which is 3.",
+        await chapter.RunAsync("""
+            var complaint = "";
+            try { ReactivateThenFreeze(app => WriteCard(app, new Copy("frozen", 1300), w: 4)); }
+            catch (SimulationException error) { complaint = error.InnerException!.Message; }
+            complaint
+            """));
 
     [Fact]
     public async Task QuorumControls_MeetTheirGoalOnlyWithAGuarantee()
