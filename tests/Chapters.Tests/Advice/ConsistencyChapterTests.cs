@@ -140,6 +140,27 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
         Assert.DoesNotContain(unsaid, text);
     }
 
+    [Fact]
+    public async Task ShipLaptop_WithARegionThatDiscardsEarlyUpdates_ClaimsNoBuffer()
+    {
+        var text = await chapter.RunAsync(chapter.Source("ship") + """
+
+            class DiscardingRegion(string[] otherRegions) : CausalRegion(otherRegions)
+            {
+                protected override void OnRemoteWrite(Update update)
+                {
+                    if (update.DependsOn.All(AppliedIds.Contains))
+                        Apply(update);
+                }
+            }
+            ShipLaptop(otherRegions => new DiscardingRegion(otherRegions))
+            """);
+
+        Assert.StartsWith("The laptop is still on hold", text);
+        Assert.Contains("doesn't show “ship”", text);
+        Assert.DoesNotContain("buffer", text);
+    }
+
     public sealed class Chapter() : ReaderSession("04-consistency-models.ipynb")
     {
         public override async ValueTask InitializeAsync()
