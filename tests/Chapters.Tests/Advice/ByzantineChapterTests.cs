@@ -68,6 +68,18 @@ public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
         Assert.False(shown.IsGoalMet);
     }
 
+    [Theory]
+    [InlineData("Ann Ann", "Ann", "Ann", "each with their own name")]
+    [InlineData("Ann Bob", "Zed", "Ann", "Zed isn't in this battle")]
+    [InlineData("Ann Bob", "Bob", "ann", "No lieutenant is called ann")]
+    public async Task Battle_WithAWrongName_SaysWhatIsWrong(string names, string traitor, string told, string expected) =>
+        Assert.Contains(expected, await chapter.RunAsync($$"""
+            var complaint = "";
+            try { RunBattle("{{names}}".Split(' '), "{{traitor}}", new() { ["{{told}}"] = null }); }
+            catch (ArgumentException error) { complaint = error.Message; }
+            complaint
+            """));
+
     [Fact]
     public async Task Envelope_WithAnyOneBitFlipped_DoesNotOpen() => Assert.Equal("0", await chapter.RunAsync("""
         var intact = Envelope.Seal(Encoding.UTF8.GetBytes("2 tickets"));
@@ -95,8 +107,9 @@ public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
 public sealed class ByzantineBrokenRuleTests(ByzantineChapterTests.Chapter chapter)
     : IClassFixture<ByzantineChapterTests.Chapter>
 {
+    private const string ThreeGenerals = "lieutenant battle draw-battle three";
     private const string FourGenerals = "lieutenant battle draw-battle four-lies";
-    private const string Scenarios = "lieutenant battle draw-battle three stories-run stories-ann";
+    private const string Scenarios = $"{ThreeGenerals} stories-run stories-ann";
 
     [Theory]
     [InlineData("node.Send(other, order);", "{ }", FourGenerals, "Validity is violated")]
@@ -106,6 +119,9 @@ public sealed class ByzantineBrokenRuleTests(ByzantineChapterTests.Chapter chapt
     [InlineData("order: Command.Attack", "order: Command.Retreat", Scenarios, "(?s)Ann can tell.*Ann has to retreat")]
     [InlineData("order: Command.Attack", "order: Command.Retreat", $"{Scenarios} stories-bob", "has to retreat here too")]
     [InlineData("payload = FlipBit(payload);", "", "envelope draw-hops hops", "The order arrives intact")]
+    [InlineData("Payload = FlipBit(received.Payload)", "Checksum = 1", "envelope draw-hops hops", "The checksum has changed")]
+    [InlineData("traitor: \"Bob\"", "traitor: null", ThreeGenerals, "(?s)the traitor is nobody.*follows the order")]
+    [InlineData("traitor: \"Bob\"", "traitor: \"Commander\"", ThreeGenerals, "^The commander is the traitor")]
     public async Task Experiment_WithARuleBroken_ShowsTheDamage(string rule, string broken, string cells, string expected)
     {
         string? shown = null;
