@@ -90,6 +90,18 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
     public async Task Picture_AfterAnEdit_DescribesTheRun(string cell, string original, string edited, string expected) =>
         Assert.Contains(expected, await chapter.RunAsync(chapter.Source(cell).Replace(original, edited, StringComparison.Ordinal)));
 
+    [Theory]
+    [InlineData("DrawShares(BuildVnodeRing(nodes, 0), 4)")]
+    [InlineData("MeasureLoad(0, [])")]
+    [InlineData("""DrawMoves("Modulo", nodes, [], FindByModulo)""")]
+    public async Task Experiment_WithoutNodes_SaysWhatIsMissing(string call) =>
+        Assert.Contains("needs at least one node", await chapter.RunAsync($$"""
+            var complaint = "";
+            try { {{call}}; }
+            catch (ArgumentException error) { complaint = error.Message; }
+            complaint
+            """));
+
     public sealed class Chapter() : ReaderSession("10-partitioning.ipynb")
     {
         public override async ValueTask InitializeAsync()
