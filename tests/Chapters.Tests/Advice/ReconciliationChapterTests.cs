@@ -187,6 +187,9 @@ public sealed class ReconciliationBrokenRuleTests(ReconciliationBrokenRuleTests.
     [InlineData("sold.CountOf(me) < myShare", "sold.Total < 30", Seats, "Escrow sells 46 of 30 seats")]
     [InlineData("seats = 30", "seats = 40", "counters draw-counters draw-seats last-seat", "sold 31 of its 40 seats")]
     [InlineData("Increment(\"tokyo\", 3)", "Increment(\"paris\", 3)", "counters draw-counters counter-fork", "The right total is 15")]
+    [InlineData("inParis: views", "inParis: GCounter.Zero", "counters draw-counters counter-fork", "(?s)loses counts.*has gone down")]
+    [InlineData("(sold, \"tokyo\")", "(sold, \"paris\")", "counters draw-counters draw-seats last-seat", "(?s)says that 30.*total is 31")]
+    [InlineData("Purge(laptopCart), inTokyo: sharedCart", "sharedCart, inTokyo: Purge(laptopCart)", $"{Carts} purge", "No tombstone cancels book #1")]
     [InlineData("new Cart([\"book\"])", "new Cart([])", "cart-edit cart-chart same-carts", "Both stories need the same result")]
     public async Task Experiment_WithARuleBroken_ShowsTheDamage(string rule, string broken, string cells, string expected)
     {
