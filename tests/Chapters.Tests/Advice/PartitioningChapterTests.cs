@@ -86,7 +86,7 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
     [Theory]
     [InlineData("modulo-grow-run", "nodesWithFir", """[.. nodes, "fir", "elm"]""", "must move")]
     [InlineData("vnode-moves", "nodesWithFir", """[.. nodes, "fir", "elm"]""", "A ring with vnodes: 3")]
-    [InlineData("ring-picture", "FindOnRing(ring, annsKey)", "nodes[0]", "reaches birch, but FindOnRing returns ash")]
+    [InlineData("ring-picture", "FindOnRing(ring, ", "FindOnRing(ring[1..], ", "Mei's key reaches cedar, but")]
     public async Task Picture_AfterAnEdit_DescribesTheRun(string cell, string original, string edited, string expected) =>
         Assert.Contains(expected, await chapter.RunAsync(chapter.Source(cell).Replace(original, edited, StringComparison.Ordinal)));
 
