@@ -179,6 +179,7 @@ public sealed class ReconciliationBrokenRuleTests(ReconciliationBrokenRuleTests.
     [InlineData("counts[me] = CountOf(me)", "counts[\"all\"] = CountOf(\"all\")", Views, Miscounted)]
     [InlineData("Math.Max(CountOf(replica), count)", "count", Views, Miscounted)]
     [InlineData("Math.Max(CountOf(replica), count)", "(CountOf(replica) + count) / 2", Views, Miscounted)]
+    [InlineData("Math.Max(CountOf(replica), count)", "CountOf(replica) + count", Views, "G-Counter: stopped at .* over 1,000")]
     [InlineData("State = merge(State, (T)message.Body)", "State = (T)message.Body", Views, Miscounted)]
     [InlineData("[.. Tombstones, .. other.Tombstones]", "[.. Tombstones]", Carts, "The replicas disagree")]
     [InlineData("[.. Adds, .. other.Adds]", "[.. Adds]", Carts, "The replicas disagree")]
