@@ -150,8 +150,8 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
 
     [Theory]
     [InlineData("40 customers/s", "2 s", "The shop recovers at 45 s", false)]
-    [InlineData("45 customers/s", "2 s", "goodput is 0, and the queue shrinks", false)]
-    [InlineData("60 customers/s", "2 s", "goodput is 0, and the queue grows", true)]
+    [InlineData("50 customers/s", "2 s", "goodput is 0, and the queue shrinks", false)]
+    [InlineData("55 customers/s", "2 s", "goodput is 0, and the queue grows", true)]
     [InlineData("70 customers/s", "10 s", "The shop loses no customers", false)]
     public async Task Storm_AtAnotherLoadOrTimeout_SaysHowItEnds(string load, string timeout, string title, bool isGoalMet)
     {
@@ -167,7 +167,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     [InlineData("timeout-control", "Timeout", "20 ms", "loses no customers", false)]
     [InlineData("timeout-control", "Timeout", "200 ms", "The shop recovers at", false)]
     [InlineData("expired-chart", "Longest wait", "1.5 s", "The shop recovers at 21 s", false)]
-    [InlineData("expired-chart", "Longest wait", "0.8 s", "and wastes 0 pages", true)]
+    [InlineData("expired-chart", "Longest wait", "0.8 s", "requests, and wastes 0 pages", true)]
     [Trait("Runs", "InFull")]
     public async Task Control_Moved_ShowsTheTradeOff(string cell, string name, string label, string title, bool isGoalMet)
     {
@@ -181,6 +181,8 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
 
     [Theory]
     [InlineData("FaultSeconds = (0, 0)", "The shop loses no customers, and wastes 0 pages")]
+    [InlineData("CustomersPerSecond = 30, CustomerTimeout = 0.05.Seconds",
+        "Never up: throughput is 58 pages/s, goodput is 0, and the queue is empty")]
     [InlineData("Workers = 20", "The shop recovers at")]
     [InlineData("RestartAtSecond = 30", "The shop recovers at 30 s")]
     [InlineData("Workers = 5, FaultSeconds = (0, 0)", "Still down: throughput is 50 pages/s")]
@@ -200,6 +202,23 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         Assert.Equal("5", await chapter.RunAsync("""
             Enumerable.Range(2, 5).Count(seed => RunWithPolly("", new(), (ulong)seed).StuckSeconds >= 10
                 && RunWithPolly("", tuned, (ulong)seed).StuckSeconds <= 3)
+            """));
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task PollyBreaker_WithOtherOptions_IsNamedInTheTitleOrRefusedBeforeTheRun()
+    {
+        await chapter.RunCellsAsync("polly", "polly-chart");
+
+        Assert.StartsWith(
+            "Workers are stuck for 2 s with “Mine”, and 13 s with “Theirs”",
+            await chapter.RunAsync("""DrawStalls(RunWithPolly("Mine", tuned), RunWithPolly("Theirs", new()))"""));
+        Assert.Equal("ValidationException", await chapter.RunAsync("""
+            var thrown = "nothing";
+            try { RunWithPolly("Invalid", new() { MinimumThroughput = 1 }); }
+            catch (Exception error) { thrown = error.GetType().Name; }
+            thrown
             """));
     }
 
