@@ -277,7 +277,8 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
     [InlineData("15 ms", "Ann sees an error, because price's response is 5 ms late", false)]
     [InlineData("20 ms", "Ann sees an error, because price's response is just too late", false)]
     [InlineData("25 ms", "Ann sees the list price after 295 ms", true)]
-    [InlineData("50 ms", "Ann sees the list price after 270 ms", false)]
+    [InlineData("50 ms", "Ann sees the list price after 270 ms", true)]
+    [InlineData("55 ms", "Ann sees the list price after 265 ms", false)]
     public async Task Margin_Moved_MustCoverBothMessages(string margin, string title, bool isGoalMet)
     {
         await chapter.RunCellsAsync("waiting-same");
@@ -291,6 +292,10 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
     [Theory]
     [InlineData("waiting-same", "timeLeft - margin", "2.Seconds", "takes 1,020 ms: sends the discounted price")]
     [InlineData("waiting-same", "timeLeft - margin", "timeLeft - 1.Seconds", "Ann sees the list price after 20 ms")]
+    [InlineData("waiting-same", "timeLeft - margin", "Timeout.InfiniteTimeSpan", "price's response is 740 ms late")]
+    [InlineData("price async-service waiting-same", "return \"the list price\";", "throw;", "sends an error")]
+    [InlineData("price async-service slow-discounts", "return \"the list price\";", "throw;", "Ann sees an error after 220 ms")]
+    [InlineData("degrading slow-discounts", "timeLeft = 250", "timeLeft = 500", "Ann sees an error after 300 ms")]
     [InlineData("async-service waiting-same", "Delay(1.Seconds)", "Delay(100.Milliseconds)", "Ann sees the discounted price after")]
     [InlineData("retry-loop attempts", "attempt < 3", "attempt < 1", "The call fails after a lost message")]
     [InlineData("retry-loop attempts", "attempt < 3", "attempt < 20", "attempt 20")]

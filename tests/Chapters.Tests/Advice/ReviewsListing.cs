@@ -25,9 +25,9 @@ internal static class ReviewsListing
             options.Retry.Delay = TimeSpan.FromMilliseconds(20);                // Jitter is on by default.
             options.Retry.ShouldHandle = args =>                                // Runs after every attempt.
             {
-                if (args.AttemptNumber > 0)
+                if (args.AttemptNumber > 0) // That was the retry.
                     return new(false);
-                budget.RecordCall();
+                budget.RecordCall(); // Once per call.
                 return new(HttpClientResiliencePredicates.IsTransient(args.Outcome) && budget.TryAcquire());
             };
         });
