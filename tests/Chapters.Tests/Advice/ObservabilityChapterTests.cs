@@ -196,7 +196,7 @@ public sealed class ObservabilityEditTests(ObservabilityChapterTests.Chapter cha
 {
     [Theory]
     [InlineData("\"gbp\"", "\"GBP\"", "payments shop header logs-run culprit", "Mei's order takes 0.2 s")]
-    [InlineData("\"gbp\"", "\"GBP\"", "payments shop header waterfall", "Where Ann's 0.2 s went")]
+    [InlineData("\"gbp\"", "\"GBP\"", "payments shop header waterfall", "The trace of Ann's 0.2 s wait")]
     [InlineData("First(IsOurCode)", "First()", "fingerprint error-chart", "adds no new fingerprint")]
     [InlineData("dropHeaders: true", "dropHeaders: false", "no-header", "One whole trace")]
     [InlineData("Timeout: 1.Seconds", "Timeout: 5.Seconds", "twice-run twice-waterfall", "No order is charged twice")]
@@ -211,5 +211,24 @@ public sealed class ObservabilityEditTests(ObservabilityChapterTests.Chapter cha
         if (cells.StartsWith("payments", StringComparison.Ordinal))
             await chapter.RunCellsAsync("payments", "shop", "header");
         Assert.Matches(expected, shown);
+    }
+
+    [Theory]
+    [InlineData("DrawSortedWaits(GetWaitsMs(41), 99)", "^The p99 of these waits is 438 ms")]
+    [InlineData("DrawSortedWaits(GetWaitsMs(43), 50)", "^There are no waits")]
+    [InlineData("GetWait(today, 9999)", "^Order 9999 was never charged")]
+    [InlineData("DrawTraces(\"Title\", today, (\"Unknown\", default))", "^No span of this run has that trace ID")]
+    public async Task Helper_AskedForOtherData_DescribesItOrSaysThatThereIsNone(string call, string expected)
+    {
+        await chapter.RunCellsAsync("percentile", "percentile-bars");
+
+        Assert.Matches(expected, await chapter.RunAsync($$"""
+            object Attempt()
+            {
+                try { return {{call}}; }
+                catch (ArgumentException error) { return error.Message; }
+            }
+            Attempt()
+            """));
     }
 }
