@@ -142,9 +142,9 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
     {
         await chapter.RunCellsAsync("regions", "standard", "replicate", "protocols");
 
-        foreach (var mode in new[] { "SingleRegion", "MultiZone", "Raft" })
+        foreach (var mode in new[] { "Single database", "Three zones", "Raft" })
             Assert.Matches(@"Partition +none +\d\d%", (await chapter.MoveAsync(("Replication", mode))).Text);
-        Assert.Matches(@"Partition +\d+ oversold units +100%", (await chapter.MoveAsync(("Replication", "Crdt"))).Text);
+        Assert.Matches(@"Partition +\d+ oversold units +100%", (await chapter.MoveAsync(("Replication", "CRDT"))).Text);
     }
 
     [Fact]
@@ -153,8 +153,8 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
     {
         await chapter.RunCellsAsync("regions", "standard", "replicate", "payments", "region-loss");
 
-        var single = await chapter.MoveAsync(("Replication", "SingleRegion"));
-        var zones = await chapter.MoveAsync(("Replication", "MultiZone"));
+        var single = await chapter.MoveAsync(("Replication", "Single database"));
+        var zones = await chapter.MoveAsync(("Replication", "Three zones"));
 
         Assert.Matches(@"ServerCrashes +none +8\d%", single.Text);
         Assert.Matches(@"ServerCrashes +none +9[5-9]%", zones.Text);
@@ -174,10 +174,20 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
             """);
         await chapter.RunCellsAsync("whole-shop");
 
-        var shown = await chapter.MoveAsync(("Carts", "Crdt"), ("Stock", "Crdt"), ("Payments", "Raft"), ("Feed", "Crdt"));
+        var shown = await chapter.MoveAsync(("Carts", "CRDT"), ("Stock", "CRDT"), ("Payments", "Raft"), ("Feed", "CRDT"));
 
         Assert.Matches(expected!, shown.Text);
         Assert.False(shown.IsGoalMet);
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task WorstMoment_OfAFeedThatIsAlreadyOverloaded_DoesNotBlameThePartition()
+    {
+        await chapter.RunCellsAsync("standard");
+
+        Assert.StartsWith("Before Partition: ", await chapter.RunAsync(
+            chapter.Source("partition").Replace("ShopService.Stock", "ShopService.Feed", StringComparison.Ordinal)));
     }
 
     private Task<string?> FindFailingSeedsAsync(int seeds, string keyLifetime) => chapter.RunAsync($$"""

@@ -97,7 +97,11 @@ public sealed partial class ServiceRun
     {
         var moment = FindWorstMoment();
         var replay = Deployment.Run(Service, Design, Incident, _seed, new MomentWatch(moment));
-        return new MomentStory(replay, moment).Draw($"{Incident}: {moment.Description}");
+
+        // A request that was over before the incident began can't be blamed on it.
+        var isEarlier = Incident != ShopIncident.NormalDay && moment.Kind == Never.None
+            && moment.Requests.All(request => request.End < ShopModel.IncidentStarts);
+        return new MomentStory(replay, moment).Draw($"{(isEarlier ? "Before " : "")}{Incident}: {moment.Description}");
     }
 
     /// <summary>Summarizes the run in one line.</summary>
