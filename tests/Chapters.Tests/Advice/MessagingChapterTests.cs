@@ -42,7 +42,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
             Unstaged.FailingSeeds({{Sweep.Of(300, 30)}}, 1.Seconds, faults =>
             {
                 var store = new HashSet<string>();
-                RunQueue(faults, (app, message) => CatchErrors(Cashier(app, message, GiveUpByError)),
+                RunQueue(faults, (app, message) => Cashier(app, message, GiveUpByError),
                     order => order % 2 == 0 ? $"{order}" : $"{order} EUR",
                     ("database", new Store(store, failsFirst: true)),
                     ("dead letters", new Store(store, failsFirst: false)));
@@ -57,6 +57,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     [InlineData("together", "    payment.Transaction(", "    payment.Send(\"ack\");\n    payment.Transaction(", "COMMIT +100")]
     [InlineData("together", "payment.Transaction(", "Invoke(", "balance - 20 +100")]
     [InlineData("together", "if (isNew)", "", "send: ack +60")]
+    [InlineData("together", "INSERT OR IGNORE", "INSERT", @"send: ack +80 +throws, so no ack\s+never +80 +OK")]
     [InlineData("outbox-run", "shop.Transaction(", "Invoke(", @"\(message\) VALUES \(order 1\) +1 +0")]
     [InlineData("outbox-run", ", onRestart: RelayOutbox", "", "send: order 1 +1 +0")]
     public async Task CrashTest_WithARuleBroken_ShowsTheDamage(string cell, string before, string after, string row) =>
@@ -185,6 +186,9 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
         "“outbox” is empty.*finds nothing to send", "A duplicate")]
     [InlineData("outbox-run", "shop.Transaction(", "Invoke(", "outbox-diagram", "A crash can save", "Transaction “Save")]
     [InlineData("together", "if (isNew)", "", "outbox-diagram", "Ann pays 40 euros", "does nothing")]
+    [InlineData("together", "if (isNew)", "if (!isNew)", "outbox-diagram", "A duplicate changes", "does nothing")]
+    [InlineData("together", "INSERT OR IGNORE", "INSERT", "outbox-diagram", "A duplicate throws", "does nothing")]
+    [InlineData("outbox-run", ", onRestart: RelayOutbox", "", "outbox-diagram", "gets 1 .*row stays", "it sends any")]
     [InlineData("together", "payment.Transaction(", "Invoke(", "inbox-diagram", "40, 0 or 0 euros", "rolls back")]
     [InlineData("together", "    payment.Transaction(", "payment.Send(\"ack\"); payment.Transaction(", "inbox-diagram",
         "No redelivery", "20 euros paid")]
@@ -201,6 +205,34 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
         Assert.Matches($"(?s){shown}", text);
         Assert.DoesNotContain(notShown, text);
     }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Handler_ThatThrowsBeforeItsAck_IsRedelivered()
+    {
+        var text = await chapter.RunAsync("""
+            DrawCheckout(RunWithCrash(async (app, message) =>
+            {
+                await app.Call("bank", new Charge(message.Body));
+                throw new IOException();
+            }, "never"))
+            """);
+
+        Assert.Matches("(?s)delivers the order again.*No ack ever arrives.*throws IOException", text);
+        Assert.DoesNotContain("trace.Between", text);
+    }
+
+    [Theory]
+    [InlineData("await app.Call(\"dead letters\", message.Body);", "", "39 paid.*poison, from 0.45 s to 0.85")]
+    [InlineData("(string)message.Body", "\"2000\"", "^(?!.*poison).*40 paid")]
+    [Trait("Runs", "InFull")]
+    public async Task PoisonChart_AfterAnEdit_ShadesOnlyWhileTheMessageFails(string before, string after, string shown) =>
+        Assert.Matches(shown, await chapter.RunAsync($"""
+            {Change("cashier", before, after)}
+            {chapter.Source("poison")}
+            Compare("Orders", RunOrders("Limit", GiveUpAfterFive, malformedOrder: 10))
+            """.Replace("PayOrDeadLetter", "EditedCashier", StringComparison.Ordinal)
+            .Replace("RunOrders", "RunEditedOrders", StringComparison.Ordinal)));
 
     // The copies get other names, so that the other tests keep the chapter's relay.
     [Fact]
@@ -281,6 +313,8 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
                     node.Reply(message, fails ? new TimeoutException() : "saved");
                 }
             }
+
+            async Task CatchErrors(Task work) { try { await work; } catch (IOException) { } }
 
             void RunQueue(Unstaged faults, Func<Consumer, Deliver, Task> handler, Func<int, string> bodyOf,
                 params (string Name, IStateMachine Machine)[] services)
