@@ -113,6 +113,12 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     [InlineData("cache.Remove(Key);", "cache.Set(Key, new Price(euros), ttl);", "sees 20 EUR, although")]
     [InlineData("await app.Call(\"Database\", new SetPrice(euros));", "", "never arrives")]
     [InlineData("price, ttl", "price, 1.Minutes", "misses the cache and sees 25 EUR.")]
+    [InlineData("cache.Remove(Key);",
+        "await app.Call(\"Database\", new GetPrice()); await app.Delay(50.Milliseconds); cache.Remove(Key);",
+        "Maya's query reads 25 EUR.")]
+    [InlineData("cache.TryGetValue(Key, out Price? cached)", "null as Price is { } cached", "skips the cache and sees 25")]
+    [InlineData("cache.Set(Key, price, ttl)", "price", "Maya commits inside Bob's gap")]
+    [InlineData("1.Seconds", "20.Milliseconds", "misses the cache and sees an error.")]
     [Trait("Runs", "InFull")]
     public async Task Race_WithAnEditedCatalog_IsDrawnAsItRan(string rule, string edited, string shown)
     {
@@ -126,6 +132,18 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         Assert.Contains(shown, picture);
         Assert.Equal(shown.Contains("although", StringComparison.Ordinal), picture!.Contains("Nothing removes it", StringComparison.Ordinal));
     }
+
+    [Theory]
+    [InlineData("TimeSpan.Zero", 60, "must be positive")]
+    [InlineData("5.Minutes", 300_000, "has to start before Ann")]
+    [Trait("Runs", "InFull")]
+    public async Task Race_WithAnImpossibleSetting_SaysWhy(string ttl, int mayaStartsAtMs, string message) =>
+        Assert.Contains(message, await chapter.RunAsync($$"""
+            var complaint = "";
+            try { DrawNoon(cache => new Catalog(cache, {{ttl}}), {{mayaStartsAtMs}}); }
+            catch (ArgumentException error) { complaint = error.Message; }
+            complaint
+            """));
 
     [Fact]
     public async Task Race_WithAnotherNewPrice_IsStaleOnlyIfMayaFinishesBetweenTheReadAndTheFill() =>
@@ -165,7 +183,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         (from servers in Enumerable.Range(1, 4)
          from intervalMs in Enumerable.Range(0, 25)
          let bars = SendRequests(sim => new CoalescingReader(sim.CreateMemoryCache()), servers, 20, intervalMs)
-         select bars.Count(bar => bar.Note == "query") == servers).All(isOne => isOne).ToString()
+         select bars.Count(bar => bar.Note is "query" or "duplicate query") == servers).All(isOne => isOne).ToString()
         """));
 
     [Fact]

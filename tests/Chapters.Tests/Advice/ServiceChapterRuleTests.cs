@@ -54,12 +54,12 @@ public sealed class ServiceChapterRuleTests(
         AssertChangesAsync(observability, "14-observability.ipynb", cells, rule, broken, result);
 
     [Theory]
-    [InlineData("coalescing first-leaves stampede-bars", "load is null || load.IsCompleted", "true", "and 4 with it")]
-    [InlineData("coalescing first-leaves stampede-bars", "LoadAndFillAsync(app);", "LoadAndFillAsync(app).WaitAsync(token);",
+    [InlineData("coalescing stampede-bars", "load is null || load.IsCompleted", "true", "and 4 with it")]
+    [InlineData("coalescing stampede-bars", "LoadAndFillAsync(app);", "LoadAndFillAsync(app).WaitAsync(token);",
         "canceled too")]
-    [InlineData("versioned-key any-timing", "cache.Set(key", "cache.Set(Key", "17 times with the versioned key")]
+    [InlineData("versioned-key any-timing", "cache.Set(key", "cache.Set(Key", "14 times with the versioned key")]
     [InlineData("versioned-key any-timing", "await app.Call(\"Database\", new SetPrice(euros));",
-        "_ = app.Call(\"Database\", new SetPrice(euros));", "24 times with the versioned key")]
+        "_ = app.Call(\"Database\", new SetPrice(euros));", "18 times with the versioned key")]
     [InlineData("versioned", "invalidate => invalidate.Version", "invalidate => newestVersion", "gets 20 EUR (v1)")]
     public async Task Caching_RuleBroken_ChangesTheExperiment(string cells, string rule, string broken, string result)
     {
