@@ -101,12 +101,14 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     }
 
     [Theory]
-    [InlineData("occ-run", " AND Version = {book.Version}", "", "buy 2 of 3 copies, leaving 2")]
-    [InlineData("occ-run", "book.Version + 1", "book.Version", "buy 2 of 3 copies, leaving 2")]
+    [InlineData("occ-run", " AND Version = {book.Version}", "", "Both buy, and the stock goes from 3 to 2")]
+    [InlineData("occ-run", "book.Version + 1", "book.Version", "Both buy, and the stock goes from 3 to 2")]
+    [InlineData("occ-run", "Version = {book.Version}\n", "Version = 0\n", "(?s)Neither buys.*doesn't match")]
+    [InlineData("occ-run", "book.Stock - 1", "book.Stock - 3", "Only one buys, and the stock goes from 3 to 0")]
     [InlineData("hot-run", ", Version = Version + 1", "", "for 20 copies +([3-5][0-9]|2[1-9]) ")]
     [InlineData("hot-run", " AND Stock > 0", "", "for 20 copies +([3-5][0-9]|2[1-9]) ")]
     [Trait("Runs", "InFull")]
-    public async Task Checkout_WithARuleBroken_ShowsTooManySales(string cell, string before, string after, string result)
+    public async Task Checkout_WithARuleBroken_ShowsWhatWasSold(string cell, string before, string after, string result)
     {
         // The copies get other names, so that the other tests keep the chapter's code.
         string[] names = cell == "occ-run" ? ["TryTakeCopy", "Buy"] : ["BuyAtomically", "RunMixedRush"];
@@ -189,6 +191,31 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     [InlineData("give-up-run", "abortsWhenInDoubt: true", "abortsWhenInDoubt: false", "logs abort")]
     public async Task Cell_ChangedAsThePromptSays_ShowsTheAnswer(string cell, string before, string after, string expected) =>
         Assert.Contains(expected, await chapter.RunAsync(Change(cell, before, after)));
+
+    [Theory]
+    [InlineData("stockSeenByBob - 1", "bob.Read(\"stock\") - 1", "Non-repeatable read|Read skew")]
+    [InlineData("stockSeenByAnn - 1", "stockSeenByAnn", "No lost update")]
+    public async Task TwoOrders_EditedSoThatNoSaleIsLost_ReportNoOverwrite(string before, string after, string title)
+    {
+        var text = await chapter.RunAsync(
+            Change("lost-run", before, after).Replace("RunTwoOrders", "RunEditedOrders", StringComparison.Ordinal));
+
+        Assert.Matches($"^({title}) at read committed", text);
+        Assert.DoesNotContain("overwrites", text);
+    }
+
+    [Theory]
+    [InlineData("RunSale(Buy, customers: 0, copies: 3)", "at least 1 customer")]
+    [InlineData("RunSale(Buy, customers: 20, copies: -1)", "0 or more copies")]
+    [InlineData("RunBaskets((_, _) => Task.CompletedTask, \"Emma, Ulysses\", 3)", "only Dune and Emma")]
+    [Trait("Runs", "InFull")]
+    public async Task Experiment_WithAnImpossibleSetting_SaysWhy(string call, string message) =>
+        Assert.Contains(message, await chapter.RunAsync($$"""
+            var complaint = "";
+            try { {{call}}; }
+            catch (ArgumentException error) { complaint = error.Message; }
+            complaint
+            """));
 
     [Fact]
     public async Task Payments_AtTheSerializableLevel_AbortThePhoneForItsRead() => Assert.Contains(

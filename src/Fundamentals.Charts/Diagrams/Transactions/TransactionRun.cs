@@ -55,9 +55,20 @@ internal sealed class TransactionRun
     public bool IsCommitted(RowVersion version, int step) => version.Writer is null
         || Steps.Take(step + 1).Contains(new StoreStep(version.Writer, StatementKind.Commit, Version: null));
 
-    /// <summary>Returns whether a version was committed and then replaced, both before a step.</summary>
+    /// <summary>Returns whether a version was committed and then replaced by another value, both before a step.</summary>
     public bool IsStaleBefore(RowVersion version, int step) =>
-        IsCommitted(version, step - 1) && Committed(version.Key, step - 1) != version;
+        IsCommitted(version, step - 1) && Committed(version.Key, step - 1).Value != version.Value;
+
+    /// <summary>Finds an out-of-date read of a row that a step commits, unless the row was read again since.</summary>
+    public RowVersion? OverwrittenRead(int step)
+    {
+        var transaction = Steps[step].Transaction;
+        return Steps[step].Kind != StatementKind.Commit ? null : VersionsOf(transaction, StatementKind.Read)
+            .Where(read => read.Writer != transaction)
+            .Where(read => VersionsOf(transaction, StatementKind.Write).Any(write => write.Key == read.Key))
+            .GroupBy(read => read.Key, (_, reads) => reads.Last())
+            .FirstOrDefault(read => IsStaleBefore(read, step));
+    }
 
     public bool BreaksRule(int step) =>
         Rule is not null && !Rule.Holds(_initial.Keys.ToDictionary(key => key, key => Committed(key, step).Value));

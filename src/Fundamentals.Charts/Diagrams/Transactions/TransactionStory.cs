@@ -40,8 +40,7 @@ internal sealed class TransactionStory(TransactionRun run)
         if (run.Steps.Count < run.Store.Steps.Count || run.Transactions.Exists(shown => shown.IsActive))
             return $"The start of a run {level}";
 
-        var anomaly = IsolationChecker.Check(run.Store.History, IsolationModel.Serializable).Anomalies.FirstOrDefault();
-        var name = anomaly?.CommonName ?? "no anomaly";
+        var name = NameAnomaly();
         var finding = char.ToUpperInvariant(name[0]) + name[1..];
         var aborted = run.Steps.FindAll(step => step.Kind == StatementKind.FailedCommit)
             .ConvertAll(step => Words.Name(step.Transaction.Name));
@@ -77,6 +76,23 @@ internal sealed class TransactionStory(TransactionRun run)
 
     private static string Writer(RowVersion version) => Words.Name(version.Writer!.Name);
 
+    // The checker sees versions, so to it an update is lost even if it changed nothing, or if the row was read again.
+    private string NameAnomaly()
+    {
+        var anomalies = IsolationChecker.Check(run.Store.History, IsolationModel.Serializable).Anomalies;
+        var isUpdateLost = Enumerable.Range(0, run.Steps.Count).Any(step => run.OverwrittenRead(step) is not null);
+        if (anomalies.FirstOrDefault(anomaly => isUpdateLost || anomaly.Kind != AnomalyKind.LostUpdate) is { } found)
+            return found.CommonName;
+        if (!anomalies.Any())
+            return "no anomaly";
+
+        // Nothing shows which of two reads a write was computed from.
+        var isReread = run.Transactions.Exists(reader => run.VersionsOf(reader, StatementKind.Read)
+            .Where(read => read.Writer != reader).DistinctBy(read => (read.Key, read.Value))
+            .CountBy(read => read.Key).Any(row => row.Value > 1));
+        return isReread ? "non-repeatable read" : "no lost update";
+    }
+
     private string Rows(int step) => Words.List(run.Keys.ConvertAll(key => Row(run.Committed(key, step))));
 
     private (string? Text, bool IsFault) Explain(int index)
@@ -99,8 +115,8 @@ internal sealed class TransactionStory(TransactionRun run)
     {
         var written = run.VersionsOf(transaction, StatementKind.Write).Select(write => write.Key).Distinct().ToList();
         var reads = run.VersionsOf(transaction, StatementKind.Read).Where(read => read.Writer != transaction).ToList();
-        var stale = reads.OrderByDescending(read => written.Contains(read.Key))
-            .FirstOrDefault(read => run.IsStaleBefore(read, step));
+        var overwritten = run.OverwrittenRead(step);
+        var stale = overwritten ?? reads.Find(read => run.IsStaleBefore(read, step));
         if (written.Count == 0 && stale is null)
             return (null, false);
 
@@ -108,7 +124,7 @@ internal sealed class TransactionStory(TransactionRun run)
         var writes = written.Count > 0 ? Words.List(written.ConvertAll(key => Row(run.Committed(key, step)))) : null;
         var name = Words.Name(transaction.Name);
         var text = $"{name} {seen}commits {writes ?? "without writing"}.";
-        var overwrites = stale is not null && written.Contains(stale.Key);
+        var overwrites = overwritten is not null;
         if (stale is not null)
         {
             text += $" But {Change(stale.Key, step - 1)}, so {name}'s read of {Row(stale)} is out of date"

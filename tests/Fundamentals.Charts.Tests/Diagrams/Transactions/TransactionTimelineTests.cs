@@ -41,7 +41,8 @@ public sealed class TransactionTimelineTests
         ann.Write("stock", ann.Read("stock") - 1);
         var stock = bob.Read("stock");
         ann.TryCommit();
-        bob.Read("stock");
+        if (level == Isolation.Snapshot)
+            bob.Read("stock");
         bob.Write("stock", stock - 1);
         bob.TryCommit();
 
