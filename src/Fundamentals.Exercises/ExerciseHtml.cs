@@ -17,7 +17,7 @@ internal static class ExerciseHtml
     {
         var html = new StringBuilder()
             .Append($"""<div role="status" style="border-left:4px solid {Color(result.Status)};padding:4px 12px">""")
-            .Append($"<strong>{StatusText.Icon(result.Status)} {StatusText.Word(result.Status)}</strong>: {Encode(result.ExerciseId)} {Encode(result.Title)}")
+            .Append($"<strong>{StatusText.Icon(result.Status)} {StatusText.Word(result.Status)}</strong>: {Name(result.ExerciseId, result.Title)}")
             .Append($"""<div style="margin:4px 0">{Encode(result.Message)}</div>""");
         Row[] rows = [new("tried", result.Tried), new("expected", result.Expected), new("got", result.Got), new("printed", result.Printed)];
         if (rows.Any(row => row.Value is not null))
@@ -37,15 +37,22 @@ internal static class ExerciseHtml
     }
 
     public static string Of(Hint hint) =>
-        $"<details><summary>Hint {hint.Level} of {Hint.Levels} for {Encode(hint.ExerciseId)} {Encode(hint.Title)}</summary><p>{Encode(hint.Text)}</p></details>";
+        $"<details><summary>Hint {hint.Level} of {Hint.Levels} for {Name(hint.ExerciseId, hint.Title)}</summary><p>{Encode(hint.Text)}</p></details>";
 
     public static string Of(ChapterProgress progress)
     {
         var html = new StringBuilder($"<div><strong>{Encode(progress.Chapter)}: {progress.Solved} of {progress.Exercises.Length} exercises solved</strong><ul>");
         foreach (var exercise in progress.Exercises)
-            html.Append($"<li>{Encode(exercise.ToString())}</li>");
+        {
+            var word = StatusText.Word(exercise.Status).ToLowerInvariant();
+            html.Append($"<li>{StatusText.Icon(exercise.Status)} {Name(exercise.Id, exercise.Title)} ({word})</li>");
+        }
+
         return html.Append("</ul>").Append(Note(progress.Problem)).Append("</div>").ToString();
     }
+
+    // A challenge's stages are numbered in order. An exercise's number is only an ID, which the plain text keeps.
+    private static string Name(string id, string title) => Encode(id.StartsWith('C') ? $"{id} {title}" : title);
 
     private static string Note(string? note) => note is null ? string.Empty : $"<p><em>Note: {Encode(note)}</em></p>";
 

@@ -10,6 +10,12 @@ internal static class ExerciseNames
     public static Exercise? Find(string chapter, string property) =>
         PropertiesOf(chapter).FirstOrDefault(candidate => candidate.Name == property)?.GetValue(null) as Exercise;
 
+    /// <summary>Returns the chapters' exercise with a title, in any case, or null. It initializes every chapter.</summary>
+    public static Exercise? WithTitle(string title) => Enumerable.Range(0, 100)
+        .SelectMany(number => PropertiesOf($"Chapter{number:00}"))
+        .Select(property => (Exercise)property.GetValue(null)!)
+        .FirstOrDefault(exercise => exercise.Title.Equals(title, StringComparison.OrdinalIgnoreCase));
+
     /// <summary>Returns an exercise's current name, or null if no chapter has it.</summary>
     public static string? Of(Exercise exercise)
     {

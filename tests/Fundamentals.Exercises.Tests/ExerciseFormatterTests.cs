@@ -54,7 +54,7 @@ public sealed class ExerciseFormatterTests
     {
         var result = new CheckResult("10.1", "Owner", status, "Because.");
 
-        Assert.Contains($"<strong>{text}</strong>", result.ToDisplayString("text/html"));
+        Assert.Contains($"<strong>{text}</strong>: Owner", result.ToDisplayString("text/html"));
         Assert.Equal($"{text}: 10.1 Owner\nBecause.", result.ToDisplayString("text/plain"));
     }
 
@@ -69,7 +69,7 @@ public sealed class ExerciseFormatterTests
     {
         var html = new Hint("10.1", "Owner", 2, "Compare a < b.").ToDisplayString("text/html");
 
-        Assert.Equal("<details><summary>Hint 2 of 3 for 10.1 Owner</summary><p>Compare a &lt; b.</p></details>", html);
+        Assert.Equal("<details><summary>Hint 2 of 3 for Owner</summary><p>Compare a &lt; b.</p></details>", html);
     }
 
     [Fact]
@@ -78,7 +78,7 @@ public sealed class ExerciseFormatterTests
         var progress = new ChapterProgress("Chapter 10", [new("10.1", "Owner", true), new("10.2", "Moves", false)], "No <file>.");
 
         Assert.Equal(
-            "<div><strong>Chapter 10: 1 of 2 exercises solved</strong><ul><li>✔ 10.1 Owner (solved)</li><li>○ 10.2 Moves (not solved yet)</li></ul><p><em>Note: No &lt;file&gt;.</em></p></div>",
+            "<div><strong>Chapter 10: 1 of 2 exercises solved</strong><ul><li>✔ Owner (solved)</li><li>○ Moves (not solved yet)</li></ul><p><em>Note: No &lt;file&gt;.</em></p></div>",
             progress.ToDisplayString("text/html"));
     }
 }

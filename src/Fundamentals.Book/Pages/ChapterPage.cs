@@ -21,7 +21,12 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
     {
         var code = await HighlightAsync(highlighter);
         var links = new LinkResolver(plan, page.File, page.Notebook) { LeadsOnlyToPages = page.IsRelease };
-        var markdown = new MarkdownHtml(links, code) { AnchorsCells = true, Sanitize = Sanitize };
+        var markdown = new MarkdownHtml(links, code)
+        {
+            AnchorsCells = true,
+            Sanitize = Sanitize,
+            AliasOf = heading => ExerciseTitle.NumberedAnchor(page.Role, heading),
+        };
         var outputs = new OutputHtml(Sanitize, text => markdown.Render(text));
         var chapterHelp = new ChapterHelp(plan, page);
         var help = await chapterHelp.FindAsync(run.Document, highlighter);

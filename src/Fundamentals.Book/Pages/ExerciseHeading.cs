@@ -3,7 +3,7 @@ using Markdig.Syntax;
 namespace Fundamentals.Book.Pages;
 
 /// <summary>
-/// Recognises the heading of an exercise, "Exercise 4.1: sequential, and not linearizable", or of a challenge's stage,
+/// Recognises the heading of an exercise, "Exercise: sequential but not linearizable", or of a challenge's stage,
 /// "Stage 4.1: leader election".
 /// </summary>
 internal static class ExerciseHeading
@@ -11,6 +11,8 @@ internal static class ExerciseHeading
     public static bool Is(HeadingBlock heading)
     {
         var text = MarkdownHtml.PlainText(heading.Inline);
-        return text.StartsWith("Exercise ", StringComparison.Ordinal) || ExerciseTitle.Parse(text) is not null;
+        return text.StartsWith("Exercise ", StringComparison.Ordinal)
+            || text.StartsWith(ExerciseTitle.Prefix, StringComparison.Ordinal)
+            || ExerciseTitle.Parse(text) is not null;
     }
 }

@@ -12,7 +12,7 @@ internal sealed record ExerciseHelp(Exercise Exercise, string? Code = null, stri
     public bool IsStage => Exercise.Id.StartsWith(ExerciseTitle.StagePrefix, StringComparison.Ordinal);
 
     private string Name =>
-        IsStage ? $"stage {Exercise.Id[ExerciseTitle.StagePrefix.Length..]}" : $"exercise {Exercise.Id}";
+        IsStage ? $"stage {Exercise.Id[ExerciseTitle.StagePrefix.Length..]}" : $"“{Html.Escape(Exercise.Title)}”";
 
     /// <summary>Renders it.</summary>
     public string ToHtml()

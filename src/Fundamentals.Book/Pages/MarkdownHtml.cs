@@ -36,6 +36,9 @@ internal sealed class MarkdownHtml(LinkResolver links, IReadOnlyDictionary<strin
     /// <summary>Gets what makes the rendered HTML safe. Default: <see cref="SafeHtml.Of"/>.</summary>
     public Func<string, string> Sanitize { get; init; } = SafeHtml.Of;
 
+    /// <summary>Gets what gives a heading's text a second anchor, or null for none.</summary>
+    public Func<string, string?> AliasOf { get; init; } = _ => null;
+
     /// <summary>Gets the headings met so far, for the list of what is on the page.</summary>
     public List<PageHeading> Headings { get; } = [];
 
@@ -179,6 +182,8 @@ internal sealed class MarkdownHtml(LinkResolver links, IReadOnlyDictionary<strin
         var slug = Slug(text);
         heading.GetAttributes().Id = slug;
         Headings.Add(new PageHeading(heading.Level, text, slug));
+        if (AliasOf(text) is { } alias)
+            heading.Inline?.FirstChild?.InsertBefore(new HtmlInline($"<span id=\"{Html.Escape(Slug(alias))}\"></span>"));
         heading.Inline?.AppendChild(new HtmlInline(
             $" <a class=\"anchor\" href=\"#{Html.Escape(slug)}\" aria-label=\"Link to this section: {Html.Escape(text)}\">#</a>"));
     }

@@ -9,7 +9,7 @@ internal static class ReplicasOnDistinctNodes
     public static Exercise<Func<IReadOnlyList<RingPoint>, ulong, int, IEnumerable<string>>, Case, IReadOnlyList<string>> Make() => new(
         "10.3",
         "Replicas on distinct nodes",
-        nudge: "Start at the key's owner, as in exercise 10.1, and keep walking clockwise. Each node has many "
+        nudge: "Start at the key's owner on the ring, and keep walking clockwise. Each node has many "
             + "points. What should happen when you reach a node that is already in your list?",
         idea: "Walk the points from the owner's index, and add a node only if it isn't in your list yet. Stop "
             + "when you have count nodes or have visited every point.",

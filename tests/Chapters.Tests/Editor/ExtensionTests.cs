@@ -147,7 +147,7 @@ public sealed class ExtensionTests
 
     private static async Task SolveAnExerciseAsync(EditorWindow window)
     {
-        var help = await window.ScrollToAsync(window.Text.Locator("course-text", new() { HasText = "Exercise 2.1" }).Locator(".exercise-help"));
+        var help = await window.ScrollToAsync(window.Text.Locator("course-text", new() { HasText = "Exercise: availability" }).Locator(".exercise-help"));
         await help.GetByRole(AriaRole.Button, new() { Name = "Hint" }).ClickAsync();
         await help.GetByText("Hint 1 of 3").WaitForAsync();
         await help.GetByRole(AriaRole.Button, new() { Name = "Show solution" }).ClickAsync();
@@ -168,7 +168,7 @@ public sealed class ExtensionTests
         await window.WaitForKernelAsync();
         await question.Locator(".option[aria-pressed=true]").WaitForAsync(Attached);
         await window.Text.GetByText("Close enough.").WaitForAsync(Attached);
-        Assert.False(await window.Text.Locator("h3", new() { HasText = "Exercise 2.3" }).IsVisibleAsync());
+        Assert.False(await window.Text.Locator("h3", new() { HasText = "Exercise: merge" }).IsVisibleAsync());
     }
 
     private static async Task EditTheFirstChapterAsync(EditorWindow window)

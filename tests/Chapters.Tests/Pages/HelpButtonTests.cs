@@ -30,7 +30,7 @@ public sealed class HelpButtonTests(FrozenBook book)
         Assert.Equal(stub, await exercise.Locator(".cell .code").Last.TextContentAsync());
         Assert.Empty(await Axe.ComplaintsAsync(open, "hint and solution"));
         await exercise.GetByRole(AriaRole.Link, new() { Name = "Read the explanation" }).ClickAsync();
-        await Assertions.Expect(open.Page.Locator(":target")).ToContainTextAsync("0.1 Find the dropped messages");
+        await Assertions.Expect(open.Page.Locator(":target")).ToContainTextAsync("Find the dropped messages");
         await open.ReadyAsync();
         Assert.Empty(open.Problems);
     }

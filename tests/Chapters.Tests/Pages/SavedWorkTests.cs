@@ -28,7 +28,7 @@ public sealed class SavedWorkTests(FrozenLiveBook book, LiveBook current)
         await open.Button("Use this version").DispatchEventAsync("click");
 
         await Expect(open.Code(Exercise)).ToContainTextAsync("Chapter00.WhatGotLost.Check(Lost)");
-        await Expect(open.Outputs(Exercise)).ToContainTextAsync("✔ Solved earlier: 0.1");
+        await Expect(open.Outputs(Exercise)).ToContainTextAsync("✔ Solved earlier: Find the dropped messages");
         await Expect(open.Page.Locator(".conflicts")).ToBeHiddenAsync();
         Assert.Empty(open.Problems);
     }

@@ -5,6 +5,7 @@ import type { LiveCell } from "../../live/cell";
 import type { Notebook, Provenance } from "../../live/notebook";
 import { withoutReplay } from "../../shared/debugger/replay";
 import type { SavedResult } from "../data/store";
+import { nameOf } from "../page/progress";
 import type { Session } from "./session";
 
 const MAX_SAVED_CHARACTERS = 20_000;
@@ -68,8 +69,8 @@ function bounded(html: readonly string[]): string[] {
   return kept.length < html.length ? [TRUNCATED, ...kept] : kept;
 }
 
-function solvedEarlier({ id, title }: ExerciseSummary): HTMLElement {
+function solvedEarlier(exercise: ExerciseSummary): HTMLElement {
   return element("div", { className: "out-html" }, element("div", { className: "solved-earlier", role: "status" },
-    element("strong", {}, "✔ Solved earlier"), `: ${id} ${title}`,
+    element("strong", {}, "✔ Solved earlier"), `: ${nameOf(exercise)}`,
     element("div", {}, "Run the cell to check the code that is in it now.")));
 }

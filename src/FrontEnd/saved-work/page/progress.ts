@@ -22,7 +22,12 @@ export function showChapterProgress(store: Store, page: string, { progress, exer
   render();
 }
 
-function item({ id, title, anchor }: ExerciseSummary, isSolved: boolean): HTMLElement {
-  const link = element("a", { href: `#${anchor}` }, `${id} ${title}`);
+/** A challenge's stages are numbered in order. An exercise's number is only its ID, so it isn't shown. */
+export function nameOf({ id, title }: ExerciseSummary): string {
+  return id.startsWith("C") ? `${id} ${title}` : title;
+}
+
+function item(exercise: ExerciseSummary, isSolved: boolean): HTMLElement {
+  const link = element("a", { href: `#${exercise.anchor}` }, nameOf(exercise));
   return element("li", {}, isSolved ? "✔ " : "○ ", link, isSolved ? " (solved)" : " (not solved yet)");
 }

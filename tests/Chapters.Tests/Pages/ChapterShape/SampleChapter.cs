@@ -31,7 +31,7 @@ internal static class SampleChapter
             Cell("lag", "var lagMs = 12;", Chart()),
             Markdown("### Repair\n\nAnti-entropy compares replicas.\n\n**Predict.** Does the lag grow?"),
             Cell("repair", "lagMs + 1", Chart()),
-            Markdown("It shrinks.\n\n#### Exercise 0.1: find the dropped messages\n\nList them."),
+            Markdown("It shrinks.\n\n#### Exercise: find the dropped messages\n\nList them."),
             Cell("exercise", "Chapter00.DroppedMessages.Check(Find)", Output("text/html", Verdict()), "exercise"),
             Markdown("### Build it: a store\n\nWrite your own."),
             Markdown("## Solutions and progress\n\nSee [the lag](#lag) again."),

@@ -228,7 +228,7 @@ public sealed class PresenterTests(SampleBook book)
             Markdown("# Quorums\n\nA sample.\n\n## Reads\n\nWe have three replicas.\n\n**Predict.** Is one reply enough?"), code[0],
             Markdown("## Writes\n\n**Predict.** How long does a write take?"), code[1],
             Markdown("## Copies\n\nOne message."), code[2],
-            Markdown("## Practice\n\n### Exercise 0.1: find the dropped messages\n\nList them."), code[3],
+            Markdown("## Practice\n\n### Exercise: find the dropped messages\n\nList them."), code[3],
             QuestionText.Cell("q-read", QuestionText.Of('B', "Read one.", "Read two.", "Read three.")));
     }
 }
