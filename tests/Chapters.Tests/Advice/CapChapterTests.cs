@@ -160,10 +160,17 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
                 var shown = await chapter.MoveAsync(("Store", store), ("Router comes back", router));
                 var hasWaited = (store, router) is ("Try again", "on");
                 Assert.Equal(hasWaited, shown.IsGoalMet);
-                Assert.StartsWith($"Japan receives {(hasWaited ? "different" : "the same")} messages", shown.Text);
+                Assert.StartsWith($"Tokyo and Bob receive {(hasWaited ? "different" : "the same")} messages", shown.Text);
             }
         }
     }
+
+    [Fact]
+    public async Task DrawWorlds_WithAStoreThatCallsOnlyParis_DrawsNoResponseToBob() =>
+        Assert.DoesNotContain("→ Bob", await chapter.RunAsync("""
+            OpenStore primary = (app, _) => new LocalStore(app, "Paris");
+            DrawWorlds(SellLastTicket(primary, annBuys: false), SellLastTicket(primary))
+            """));
 
     [Theory]
     [InlineData("Oslo", "10 ms", "Both buyers read “1 left”, so the seat is sold twice")]
@@ -180,6 +187,7 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
     [InlineData("local, annBuys: false", "Seat 14C is sold once", "goes ahead")]
     [InlineData("local, bobCity: \"Oslo\"", "Bob is told “Sold out”", "goes ahead")]
     [InlineData("stores[\"Assume sold out\"], annBuys: false", "Seat 14C is unsold", "the store waits")]
+    [InlineData("(app, _) => new LocalStore(app, \"Paris\")", "drops Bob's requests", "other side too")]
     public async Task DrawSale_OfAnotherSale_SaysOnlyWhatHappened(string arguments, string said, string unsaid)
     {
         var text = await chapter.RunAsync($"DrawSale(SellLastTicket({arguments})).AltText");
