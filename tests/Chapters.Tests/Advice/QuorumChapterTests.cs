@@ -66,7 +66,8 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
 
     [Theory]
     [InlineData("- 500", "- 200", "sees “frozen”", "drops")]
-    [InlineData("- 500", "- 300", "keeps “active v1000” and drops “frozen v1000”", "already has")]
+    [InlineData("- 500", "- 300", "keeps “active v1000” and drops “frozen v1000”", "finds “frozen")]
+    [InlineData("\"frozen\", Version: clockMs", "\"blocked\", 1300", "“blocked v1300” in Washington DC", "can't tell")]
     [InlineData("return WriteCard", "return Task.CompletedTask; //", "Ann waits 0 ms", "drops")]
     public async Task SlowClock_Edited_SaysOnlyWhatHappened(string find, string replace, string said, string unsaid)
     {
