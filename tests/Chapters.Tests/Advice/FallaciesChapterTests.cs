@@ -145,6 +145,20 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     }
 
     [Fact]
+    public async Task DrawPayment_WithTheKeyCheckInverted_DoesNotCallANewKeyARepeat()
+    {
+        var text = await chapter.RunAsync($"""
+            {chapter.Source("draw-payment")}
+            DrawPayment("Inverted", PayWithRetries,
+                call => processedKeys.Add("order 7") ? HttpReply.OfText("paid") : ChargeCard(call),
+                messageId: 2, DeliveryDecision.Drop("lost"))
+            """);
+
+        Assert.Contains("Ann is charged once", text);
+        Assert.DoesNotContain("seen this key", text);
+    }
+
+    [Fact]
     [Trait("Runs", "InFull")]
     public async Task Import_OneProductAtATime_IsToldApartFromAnnsClick()
     {
