@@ -129,6 +129,20 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
     }
 
     [Fact]
+    public async Task QuietNight_LeaderCommitsAlone_ShowsOneCommit()
+    {
+        var diagram = await chapter.RunAsync("""
+            class CommitsAlone : LogServer
+            {
+                protected override void OnStored(string server, Stored message) => CommitUpTo(message.Index);
+            }
+
+            """ + chapter.Source("quiet-night").Replace("<LogServer>", "<CommitsAlone>", StringComparison.Ordinal));
+
+        Assert.Single(diagram!.Split('\n'), line => line.Contains("The leader commits", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task Election_ServersVoteRepeatedly_ExplainsBothLeaders()
     {
         var diagram = await chapter.RunAsync("""
