@@ -130,6 +130,7 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
 
     [Theory]
     [InlineData("first-run", "    var copy =", "await app.Delay(1.Seconds); var copy =", "Ann sees Oak St", "is a step back")]
+    [InlineData("first-run", """await app.Call<Copy>("Primary",""", """_ = app.Call<Copy>("Primary",""", "is at #41.", "step back")]
     [InlineData("first-run", "Oak St", "Ash St", "ends up with Ash St", "Oak St")]
     [InlineData("phone-call", "to: 10),", """to: 10), W("Ann", "address", "Elm St", 12, 18),""", "Linearizable", "nowhere")]
     public async Task Experiment_Edited_SaysOnlyWhatHappened(string cell, string find, string replace, string said, string unsaid)
