@@ -123,6 +123,17 @@ public sealed class ClockChapterTests(ClockChapterTests.Chapter chapter) : IClas
             chapter.Source("lamport-run").Replace("LamportReplica", "BusyReplica", StringComparison.Ordinal)));
     }
 
+    [Fact]
+    public async Task WallClockReplica_StampsAboveWhatItHolds_IsDrawnWithThatStamp()
+    {
+        var cells = chapter.Source("wall-replica")
+            .Replace("Stamp: readClockMs()", "Stamp: Math.Max(readClockMs(), held.Stamp + 1)", StringComparison.Ordinal)
+            + $"\n{chapter.Source("typo-wins")}";
+
+        Assert.StartsWith("Stamps: typo 210, fix 211.", await chapter.RunAsync(
+            cells.Replace("WallClockReplica", "RepairedReplica", StringComparison.Ordinal)));
+    }
+
     // The steps of CockroachDB's TestHLClock (2014), without the one that it rejects as too far ahead.
     [Fact]
     public async Task HybridReplica_CockroachSteps_GivesThePublishedStamps() =>
@@ -166,8 +177,9 @@ public sealed class ClockChapterTests(ClockChapterTests.Chapter chapter) : IClas
     [InlineData("monotonic-run", "stepSeconds: -20", "stepSeconds: 20", "expires after 5 s")]
     [InlineData("past-and-future", "{fix.City}: {fix.Name}", "Tokyo: sale", "fix: concurrent")]
     [InlineData("typo-wins", "[typo, fix]", "[typo, fix with { AtMs = 500 }]", "fix 500. Every replica ends up with 500 €")]
-    [InlineData("lamport-run", "sale]", """sale, new("promo", "Tokyo", 300, 400)]""", "400 €, stamped 5 (first 9 events)")]
-    [InlineData("vector-run", "start: 100", "start: 160", "ends up with 450 €, stamped [1,2,3]")]
+    [InlineData("lamport-run", "sale]", """sale, new("promo", "Tokyo", 300, 400)]""", "400 € (first 9 events)")]
+    [InlineData("vector-run", "start: 100", "start: 160", "ends up with 450 €.")]
+    [InlineData("lamport-run", "sale]", "sale with { Euros = 500 }]", "ends up with 500 €.")]
     public async Task Cell_Edited_ShowsTheNewResult(string cell, string before, string after, string expected) =>
         Assert.Contains(expected, await chapter.RunAsync(chapter.Source(cell).Replace(before, after, StringComparison.Ordinal)));
 
