@@ -203,7 +203,7 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
 
     [Theory]
     [InlineData("CountLosses<Replica>(0, cutOff: []).Lost", "0")]
-    [InlineData("OrderLamp(syncFollowers: 2).Picture", "Ann waits 62 ms, until 3 of 3 copies are stored")]
+    [InlineData("OrderLamp(syncFollowers: 2).Picture", "Ann waits 62 ms, until the order is on 3 of 3 replicas")]
     [InlineData("try { OrderLamp(3); } catch (ArgumentException e) { return e.Message; }", "SyncFollowers must be from 0 to 2")]
     [InlineData("RunWorkers(new OrderTable(), pauseSeconds: 0.5)", "The order's final status is “canceled”")]
     [InlineData("""CountLosses<LeasedReplica>(0, ["Monitor"], seconds: 2).Bars[0].Note""", "9 confirmed, 0 lost")]
@@ -218,6 +218,26 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
     [Fact]
     public async Task RunWorkers_WithoutAPause_DrawsNone() =>
         Assert.DoesNotMatch("paused|replaces", await chapter.RunAsync("RunWorkers(new OrderTable(), pauseSeconds: 0)"));
+
+    [Theory]
+    [InlineData("lease.Token", "0", "its write replaces a newer one")]
+    [InlineData("await worker.Delay(pause);", "await worker.Delay(pause); if (worker.Now >= leaseExpiry) return;", "paused")]
+    [InlineData("""await worker.Call<Lease>("Lock", new Acquire())""", "new Lease(1)", "Worker B has no valid lease")]
+    public async Task RunWorkers_WithAnEditedWorker_SaysWhatHappens(string find, string replace, string expected)
+    {
+        var cells = chapter.Source("set-status").Replace(find, replace, StringComparison.Ordinal) + chapter.Source("draw-workers");
+        var renamed = cells.Replace("SetOrderStatus", "SetEditedStatus", StringComparison.Ordinal)
+            .Replace("Workers(", "EditedWorkers(", StringComparison.Ordinal);
+
+        Assert.Contains(expected, await chapter.RunAsync($"{renamed}\nRunEditedWorkers(new OrderTable())"));
+    }
+
+    [Fact]
+    public async Task CountLosses_PrimaryRefusesOrders_DoesNotBlameItsFollowers() =>
+        Assert.Equal("takes no order", await chapter.RunAsync("""
+            class Refuses : Replica { protected override void OnOrder(Message request, Order order) { } }
+            CountLosses<Refuses>(syncFollowers: 1, ["West"], seconds: 0.5).Bars[0].Note
+            """));
 
     [Fact]
     public async Task FencingListing_OldHolderWritesAfterTheNewOneRecordsItsToken_ChangesNoRow()
