@@ -90,6 +90,19 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
     public async Task Picture_AfterAnEdit_DescribesTheRun(string cell, string original, string edited, string expected) =>
         Assert.Contains(expected, await chapter.RunAsync(chapter.Source(cell).Replace(original, edited, StringComparison.Ordinal)));
 
+    [Fact]
+    public async Task Shares_OfARingWithAnUncountedNode_AreRefused() =>
+        Assert.Equal("The ring's node count is 5, not 4.", await chapter.RunAsync("""
+            var refusal = "";
+            try { DrawShares(BuildVnodeRing(nodesWithFir, 10), 4); }
+            catch (ArgumentException error) { refusal = error.Message; }
+            refusal
+            """));
+
+    [Fact]
+    public async Task Shares_OfASinglePoint_AreNotInThePlural() =>
+        Assert.DoesNotMatch("1 (nodes|points)", await chapter.RunAsync("""DrawShares(BuildVnodeRing(["ash"], 1), 1).Picture"""));
+
     [Theory]
     [InlineData("DrawShares(BuildVnodeRing(nodes, 0), 4)")]
     [InlineData("MeasureLoad(0, [])")]
