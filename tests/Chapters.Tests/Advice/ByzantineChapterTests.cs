@@ -118,8 +118,9 @@ public sealed class ByzantineBrokenRuleTests(ByzantineChapterTests.Chapter chapt
     [InlineData(", Hash(fromPeer)]", "]", "signed-run signed-lies", "^[1-9] of 15")]
     [InlineData("order: Command.Attack", "order: Command.Retreat", Scenarios, "(?s)Ann can tell.*Ann has to retreat")]
     [InlineData("order: Command.Attack", "order: Command.Retreat", $"{Scenarios} stories-bob", "has to retreat here too")]
-    [InlineData("payload = FlipBit(payload);", "", "envelope draw-hops hops", "The order arrives intact")]
-    [InlineData("Payload = FlipBit(received.Payload)", "Checksum = 1", "envelope draw-hops hops", "The checksum has changed")]
+    [InlineData("payload = FlipBit(payload);", "", "envelope draw-hops hops", "intact, and the checksum matches")]
+    [InlineData("Payload = FlipBit(received.Payload)", "Checksum = 1", "envelope draw-hops hops", "intact, and the checksum doesn't match")]
+    [InlineData("traitor: \"Commander\"", "traitor: \"Ann\"", Scenarios, @"^Ann can tell(?![\s\S]*Ann hears (the same|something))")]
     [InlineData("traitor: \"Bob\"", "traitor: null", ThreeGenerals, "(?s)the traitor is nobody.*follows the order")]
     [InlineData("traitor: \"Bob\"", "traitor: \"Commander\"", ThreeGenerals, "^The commander is the traitor")]
     public async Task Experiment_WithARuleBroken_ShowsTheDamage(string rule, string broken, string cells, string expected)
