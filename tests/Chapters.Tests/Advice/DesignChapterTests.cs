@@ -190,6 +190,29 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
             chapter.Source("partition").Replace("ShopService.Stock", "ShopService.Feed", StringComparison.Ordinal)));
     }
 
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task WorstMoment_OfADoubleCharge_IsNotGreen()
+    {
+        const string Green = "#ccecdf";
+        await chapter.RunCellsAsync("standard");
+
+        var svg = await chapter.RunAsync(
+            "ServiceRun.Of(ShopService.Payments, standard, ShopIncident.ServerCrashes).DrawWorstMoment().Svg");
+
+        Assert.Contains(">2 charges<", svg);
+        Assert.DoesNotMatch($"{Green}.*\\s*<text.*>2 charges<", svg);
+    }
+
+    [Fact]
+    public async Task Charge_OfAnOrderThatIsNeverSaved_IsDrawnAsHarm()
+    {
+        await chapter.RunCellsAsync("charge-first", "draw");
+
+        Assert.Contains("never saved", await chapter.RunAsync(chapter.Source("crash")));
+        Assert.DoesNotContain("never saved", await chapter.RunAsync("Draw(CheckoutRun.Of(ChargeThenRecord, 3))"));
+    }
+
     private Task<string?> FindFailingSeedsAsync(int seeds, string keyLifetime) => chapter.RunAsync($$"""
         bool BreaksInvariant(Unstaged faults, TimeSpan keyLifetime)
         {

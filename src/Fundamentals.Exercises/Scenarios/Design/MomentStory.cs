@@ -10,6 +10,10 @@ namespace Fundamentals.Exercises;
 internal sealed class MomentStory(Deployment shop, ShopAnomaly moment)
 {
     private const int MaxPanels = 6;
+    private const int Amber = 0;
+    private const int Blue = 1;
+    private const int Green = 2;
+    private const int Purple = 3;
 
     private IReadOnlyList<StateChange> States => shop.Simulation.Trace.States;
 
@@ -50,7 +54,12 @@ internal sealed class MomentStory(Deployment shop, ShopAnomaly moment)
         return Storyboard.WithCaptions(shop.Simulation.Trace, title, panels.ConvertAll(MarkReplicas), ColorOf);
     }
 
-    private static int ColorOf(string value) => value.Contains("charge", StringComparison.Ordinal) ? 2 : HasWrite(value) ? 1 : 0;
+    private static int ColorOf(string value) => value switch
+    {
+        "1 charge" => Green,
+        _ when value.EndsWith(" charges", StringComparison.Ordinal) => Purple,
+        _ => HasWrite(value) ? Blue : Amber,
+    };
 
     private static bool HasWrite(string? value) =>
         value is not null && (value == AddItem.Paid || value.Contains("including", StringComparison.Ordinal));
