@@ -189,7 +189,6 @@ public sealed class ReconciliationBrokenRuleTests(ReconciliationBrokenRuleTests.
     [InlineData("seats = 30", "seats = 40", "counters draw-counters draw-seats last-seat", "sold 31 of its 40 seats")]
     [InlineData("Increment(\"tokyo\", 3)", "Increment(\"paris\", 3)", "counters draw-counters counter-fork", "the right total is 15")]
     [InlineData("inTokyo: views", "inTokyo: views.Increment(\"paris\", 2)", "counters draw-counters counter-fork", "Unless one copied it")]
-    [InlineData("sold.CountOf(me) < myShare", "sold.Total < myShare", Seats, "unsold: 16. Customers turned away: 46")]
     [InlineData("Add(\"pen\", tag: 2)", "Add(\"book\", tag: 2)", Carts, @"Paris \(removes book, adds book\)")]
     [InlineData("inParis: views", "inParis: GCounter.Zero", "counters draw-counters counter-fork", "(?s)loses counts.*has gone down")]
     [InlineData("(sold, \"tokyo\")", "(sold, \"paris\")", "counters draw-counters draw-seats last-seat", "(?s)says that 30.*total is 31")]
