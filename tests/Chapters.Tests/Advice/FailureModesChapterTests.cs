@@ -179,6 +179,10 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         Assert.Equal(isGoalMet, moved.IsGoalMet);
     }
 
+    [Fact]
+    public async Task FalsePositiveRate_OfCallsThatFailFast_CountsNoTimeouts() =>
+        Assert.Equal("0", await chapter.RunAsync("""RunShop("No calls", _ => Task.FromResult(false)).FalsePositiveRate"""));
+
     [Theory]
     [InlineData("FaultSeconds = (0, 0)", "The shop loses no customers, and wastes 0 pages")]
     [InlineData("CustomersPerSecond = 30, CustomerTimeout = 0.05.Seconds",
