@@ -299,10 +299,8 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
     [InlineData("async-service waiting-same", "Delay(1.Seconds)", "Delay(100.Milliseconds)", "Ann sees the discounted price after")]
     [InlineData("retry-loop attempts", "attempt < 3", "attempt < 1", "The call fails after a lost message")]
     [InlineData("retry-loop attempts", "attempt < 3", "attempt < 20", "attempt 20")]
-    [InlineData("retry-loop budget-loop slowdown-budget", "attempt < 3", "attempt < 10", "The backlog drains")]
-    [InlineData("retry-loop budget-loop slowdown-budget", "backoff = 20.Milliseconds", "backoff = 1.Seconds", "The backlog drains")]
     [InlineData("retry-loop budget-loop slowdown-budget", "60.Milliseconds", "2.Seconds", "No page fails")]
-    [InlineData("slowdown-budget", "start: 0.1", "start: 2", "Still down: the shop sends 15")]
+    [InlineData("price async-service waiting-same", "return \"the list price\";", "throw;", "shows an error")]
     [Trait("Runs", "InFull")]
     public async Task Experiment_EditedByTheReader_SaysWhatHappened(string cells, string before, string after, string result)
     {
@@ -315,6 +313,42 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
 
         await chapter.RunCellsAsync(ids[..^1]);
         Assert.Contains(result, output);
+    }
+
+    [Theory]
+    [InlineData("0", "Pages load again", false)]
+    [InlineData("0.1", "Pages load again at 3.0 s", false)]
+    [InlineData("0.3", "Pages load again", true)]
+    [InlineData("1", "Still down at 5 s", false)]
+    public async Task Budget_Moved_MustFitInTheSpareCapacity(string credits, string title, bool isGoalMet)
+    {
+        await chapter.RunCellsAsync("slowdown-budget");
+
+        var moved = await chapter.MoveAsync(("Credits per call", credits));
+
+        Assert.StartsWith(title, moved.Text);
+        Assert.Equal(isGoalMet, moved.IsGoalMet);
+    }
+
+    [Theory]
+    [InlineData("budget-loop", ", mayRetry: budget.TryAcquire", "", "^Still down")]
+    [InlineData("budget-class budget-loop", "credits--;", "", "^Still down")]
+    [InlineData("budget-class budget-loop", "MaxCredits = 5", "MaxCredits = 200", @"^Still down at 5 s: the load is \d\d ")]
+    [InlineData("retry-loop budget-loop", "attempt < 3", "attempt < 10", "^Pages load again")]
+    [InlineData("retry-loop budget-loop", "backoff = 20.Milliseconds", "backoff = 1.Seconds", "^Pages load again")]
+    [Trait("Runs", "InFull")]
+    public async Task Budget_OfATenthAfterAnEdit_SaysWhatHappened(string cells, string before, string after, string title)
+    {
+        var ids = cells.Split(' ');
+        Assert.Contains(before, chapter.Source(ids[0]));
+        await chapter.RunAsync(chapter.Source(ids[0]).Replace(before, after, StringComparison.Ordinal));
+        await chapter.RunCellsAsync([.. ids[1..], "slowdown-budget"]);
+
+        var moved = await chapter.MoveAsync(("Credits per call", "0.1"));
+
+        await chapter.RunCellsAsync(ids);
+        Assert.Matches(title, moved.Text);
+        Assert.False(moved.IsGoalMet);
     }
 
     // Copies the chapter's functions for a real process, with attempts long enough for a busy machine.

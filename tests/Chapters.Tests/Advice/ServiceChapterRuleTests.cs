@@ -39,8 +39,6 @@ public sealed class ServiceChapterRuleTests(
     [Theory]
     [InlineData("price async-service waiting-same", ", cancellationToken: token", "", "sends the discounted price")]
     [InlineData("retry-loop attempts", " * app.Random.NextDouble()", "", "gives up at 240 ms")]
-    [InlineData("budget-loop slowdown-budget", ", mayRetry: budget.TryAcquire", "", "Still down")]
-    [InlineData("budget-class budget-loop slowdown-budget", "credits--;", "", "Still down")]
     [InlineData("degrading slow-discounts", "service.Name == \"price\"", "false", "Ann sees an error")]
     [InlineData("instead degrading grid", "cacheAge > 2.Minutes", "cacheAge > 1.Hours", "no page for 0 minutes")]
     public Task Resilience_RuleBroken_ChangesTheExperiment(string cells, string rule, string broken, string result) =>
