@@ -195,10 +195,13 @@ public sealed class ObservabilityEditTests(ObservabilityChapterTests.Chapter cha
     : IClassFixture<ObservabilityChapterTests.Chapter>
 {
     [Theory]
-    [InlineData("\"gbp\"", "\"GBP\"", "payments shop header logs-run culprit", "Mei's order takes 0.2 s")]
+    [InlineData("\"gbp\"", "\"GBP\"", "payments shop header logs-run culprit", "Mei waits 0.2 s, and Ann 0.2 s")]
     [InlineData("\"gbp\"", "\"GBP\"", "payments shop header waterfall", "The trace of Ann's 0.2 s wait")]
-    [InlineData("First(IsOurCode)", "First()", "fingerprint error-chart", "adds no new fingerprint")]
-    [InlineData("dropHeaders: true", "dropHeaders: false", "no-header", "One whole trace")]
+    [InlineData("First(IsOurCode)", "First()", "fingerprint error-chart", "^0 of 122 exceptions")]
+    [InlineData("GetFingerprint(e.Error))", "e.Error.Message)", "fingerprint error-chart", "'guest-7' was not present in the")]
+    [InlineData("\"checkout\"", "\"place order\"", "order payment payments traffic shop no-header", "becomes 2 traces")]
+    [InlineData("await payments", "_ = payments", "payment payments shop header waterfall", "The trace of Ann's 0.2 s wait")]
+    [InlineData("dropHeaders: true", "dropHeaders: false", "no-header", "^The trace of Ann's checkout")]
     [InlineData("Timeout: 1.Seconds", "Timeout: 5.Seconds", "twice-run twice-waterfall", "No order is charged twice")]
     [InlineData("= 100;", "= 10;", "sampling-run sampling-keep sampling-table sampling-weights", "tail +0.1[45]%")]
     public async Task Experiment_AfterAnEdit_DescribesTheRun(string original, string edited, string cells, string expected)
@@ -208,13 +211,28 @@ public sealed class ObservabilityEditTests(ObservabilityChapterTests.Chapter cha
             shown = await chapter.RunAsync(chapter.Source(id).Replace(original, edited, StringComparison.Ordinal));
 
         // The next case starts from the chapter's own shop.
-        if (cells.StartsWith("payments", StringComparison.Ordinal))
-            await chapter.RunCellsAsync("payments", "shop", "header");
+        if (cells.Contains("shop", StringComparison.Ordinal))
+            await chapter.RunCellsAsync("order", "payment", "payments", "traffic", "shop", "draw", "header");
         Assert.Matches(expected, shown);
     }
 
     [Theory]
-    [InlineData("DrawSortedWaits(GetWaitsMs(41), 99)", "^The p99 of these waits is 438 ms")]
+    [InlineData("0", "99", @"^The p99 is \d+ ms, and 0 of", false)]
+    [InlineData("1", "95", @"^The p95 is \d+ ms, and [1-9]", true)]
+    [InlineData("1", "99", @"^The p99 is \d,\d+ ms", true)]
+    [InlineData("6", "50", "^The p50 is 204 ms, and 38 of", false)]
+    public async Task Percentile_WithFewerSlowOrders_MissesThem(string pounds, string percent, string title, bool isGoalMet)
+    {
+        await chapter.RunCellsAsync("percentile", "percentile-bars", "percentile-control");
+
+        var moved = await chapter.MoveAsync(("Orders in pounds", pounds), ("Percentile", percent));
+
+        Assert.Matches(title, moved.Text);
+        Assert.Equal(isGoalMet, moved.IsGoalMet);
+    }
+
+    [Theory]
+    [InlineData("DrawSortedWaits(GetWaitsMs(41), 99)", "^The p99 is 438 ms, and 0 of")]
     [InlineData("DrawSortedWaits(GetWaitsMs(43), 50)", "^There are no waits")]
     [InlineData("GetWait(today, 9999)", "^Order 9999 was never charged")]
     [InlineData("DrawTraces(\"Title\", today, (\"Unknown\", default))", "^No span of this run has that trace ID")]
