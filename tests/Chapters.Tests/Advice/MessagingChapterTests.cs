@@ -7,6 +7,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
 {
     private const string CallBank = "app.Call(\"bank\", new Charge(OrderId: message.Body));";
     private const string ChargeThenAck = $"await {CallBank}\n    app.Ack(message);";
+    private const string InsertMessage = "shop.Execute($\"INSERT INTO outbox (message) VALUES ({orderId})\");";
     private const string Delete = "shop.Execute($\"DELETE FROM outbox WHERE id = {id}\");";
     private const string SendThenDelete = $"shop.Send(message); // Waits for the queue's confirmation.\n        {Delete}";
 
@@ -58,6 +59,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     [InlineData("together", "payment.Transaction(", "Invoke(", "balance - 20 +100")]
     [InlineData("together", "if (isNew)", "", "send: ack +60")]
     [InlineData("together", "INSERT OR IGNORE", "INSERT", @"send: ack +80 +throws, so no ack\s+never +80 +OK")]
+    [InlineData("together", "payment.Send(\"ack\");", "", "never +80 +never acked")]
     [InlineData("outbox-run", "shop.Transaction(", "Invoke(", @"\(message\) VALUES \(order 1\) +1 +0")]
     [InlineData("outbox-run", ", onRestart: RelayOutbox", "", "send: order 1 +1 +0")]
     public async Task CrashTest_WithARuleBroken_ShowsTheDamage(string cell, string before, string after, string row) =>
@@ -183,12 +185,15 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
 
     [Theory]
     [InlineData("outbox-run", SendThenDelete, $"{Delete} shop.Send(message);", "outbox-diagram",
-        "“outbox” is empty.*finds nothing to send", "A duplicate")]
+        "“outbox” is empty.*sends nothing", "A duplicate")]
     [InlineData("outbox-run", "shop.Transaction(", "Invoke(", "outbox-diagram", "A crash can save", "Transaction “Save")]
-    [InlineData("together", "if (isNew)", "", "outbox-diagram", "Ann pays 40 euros", "does nothing")]
-    [InlineData("together", "if (isNew)", "if (!isNew)", "outbox-diagram", "A duplicate changes", "does nothing")]
-    [InlineData("together", "INSERT OR IGNORE", "INSERT", "outbox-diagram", "A duplicate throws", "does nothing")]
-    [InlineData("outbox-run", ", onRestart: RelayOutbox", "", "outbox-diagram", "gets 1 .*row stays", "it sends any")]
+    [InlineData("outbox-run", $"{InsertMessage}\n    }});", $"}}); {InsertMessage}", "outbox-diagram",
+        "A crash can save", "Transaction “Save")]
+    [InlineData("outbox-run", InsertMessage, "", "outbox-diagram", "Checkout crashes before COMMIT", "Relay crashes")]
+    [InlineData("together", "if (isNew)", "", "outbox-diagram", "Ann pays 40 euros", "if new")]
+    [InlineData("together", "if (isNew)", "if (!isNew)", "outbox-diagram", "A duplicate changes", "doesn't change")]
+    [InlineData("together", "INSERT OR IGNORE", "INSERT", "outbox-diagram", "A duplicate throws", "doesn't change")]
+    [InlineData("outbox-run", ", onRestart: RelayOutbox", "", "outbox-diagram", "gets 1 .*sends nothing", "still there")]
     [InlineData("together", "payment.Transaction(", "Invoke(", "inbox-diagram", "40, 0 or 0 euros", "rolls back")]
     [InlineData("together", "    payment.Transaction(", "payment.Send(\"ack\"); payment.Transaction(", "inbox-diagram",
         "No redelivery", "20 euros paid")]
