@@ -165,6 +165,52 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Flush_WithAFallback_NeitherRecoversNorCountsItAsAnAnsweredQuery() =>
+        Assert.Equal("serves 100%, 0 in time", await chapter.RunAsync("""
+            class FallbackPage(IMemoryCache cache) : ProductPage(cache)
+            {
+                protected override async Task<HttpStatusCode> LoadAndFillAsync(Client app, int book)
+                {
+                    await base.LoadAndFillAsync(app, book);
+                    return HttpStatusCode.OK;
+                }
+            }
+
+            var fallback = RunFlush("", cache => new FallbackPage(cache));
+            $"{DescribeFlush(fallback).Outcome}, {fallback.QueriesInTime[40]} in time"
+            """));
+
+    [Fact]
+    public async Task Request_ThatQueriesAndTimesOut_IsDrawnAsAFault()
+    {
+        var reader = chapter.Source("coalescing")
+            .Replace("WaitAsync(1.Seconds", "WaitAsync(50.Milliseconds", StringComparison.Ordinal)
+            .Replace("CoalescingReader", "HastyReader", StringComparison.Ordinal);
+
+        Assert.Equal("query, times out True", await chapter.RunAsync($$"""
+            {{reader}}
+            var onlyBar = SendRequests(sim => new HastyReader(sim.CreateMemoryCache()), 1, 1, 20)[0];
+            $"{onlyBar.Note} {onlyBar.IsFault}"
+            """));
+    }
+
+    [Theory]
+    [InlineData("never", 25)]
+    [InlineData("before the commit", 20)]
+    [InlineData("before the INCR", 20)]
+    [InlineData("at the end", 25)]
+    public async Task SharedCounter_WithMayaCutOff_IsStaleOnlyBetweenHerTwoWrites(string cutOff, int euros)
+    {
+        await chapter.RunCellsAsync("shared-counter-run");
+
+        var text = (await chapter.MoveAsync(("Maya's server is cut off", cutOff))).Text;
+
+        Assert.Contains($"Ann sees {euros} EUR", text);
+        Assert.Equal(cutOff == "before the INCR", text.Contains("although", StringComparison.Ordinal));
+    }
+
+    [Fact]
     public async Task VersionedCatalog_ChangedAsThePromptSays_FillsTheNewKeyWithTheOldPrice()
     {
         await chapter.RunAsync(chapter.Source("versioned-key")
