@@ -105,6 +105,8 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     [InlineData("occ-run", "book.Version + 1", "book.Version", "Both buy, and the stock goes from 3 to 2")]
     [InlineData("occ-run", "Version = {book.Version}\n", "Version = 0\n", "(?s)Neither buys.*doesn't match")]
     [InlineData("occ-run", "book.Stock - 1", "book.Stock - 3", "Only one buys, and the stock goes from 3 to 0")]
+    [InlineData("occ-run", "rowsAffected == 1", "true", "(?s)Ann's save succeeds.*changes nothing.*don't add up")]
+    [InlineData("occ-run", "book.Stock - 1", "book.Stock", "leaves 3 in stock instead of 1")]
     [InlineData("hot-run", ", Version = Version + 1", "", "for 20 copies +([3-5][0-9]|2[1-9]) ")]
     [InlineData("hot-run", " AND Stock > 0", "", "for 20 copies +([3-5][0-9]|2[1-9]) ")]
     [Trait("Runs", "InFull")]
@@ -184,6 +186,7 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
 
     [Theory]
     [InlineData("stale-retry", "book with { Version = current.Version }", "current", "Bob → Database: save 1 if v2")]
+    [InlineData("stale-retry", "book with { Version = current.Version }", "current", "so Bob's save succeeds")]
     [InlineData("commit-run", "true", "false", "prepared, locked from 10 ms; aborted from")]
     [InlineData("read-skew-run", "Isolation.ReadCommitted", "Isolation.Snapshot", "Report reads gift = 50 from its snapshot")]
     [InlineData("dirty-cycle", "Isolation.ReadUncommitted", "Isolation.ReadCommitted", "Write skew")]
@@ -207,6 +210,7 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     [Theory]
     [InlineData("RunSale(Buy, customers: 0, copies: 3)", "at least 1 customer")]
     [InlineData("RunSale(Buy, customers: 20, copies: -1)", "0 or more copies")]
+    [InlineData("RunSale((_, _) => Task.FromResult(\"ok\"), 2, 3)", "has to return")]
     [InlineData("RunBaskets((_, _) => Task.CompletedTask, \"Emma, Ulysses\", 3)", "only Dune and Emma")]
     [Trait("Runs", "InFull")]
     public async Task Experiment_WithAnImpossibleSetting_SaysWhy(string call, string message) =>
@@ -234,7 +238,7 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
                 from basket in new[] { "Emma, Dune", "Dune, Emma" }
                 from step in Enumerable.Range(0, 13)
                 let run = RunBaskets(BuyBasket, basket, 1 + 2 * step)
-                where run.IsDeadlock || run.Picture.AltText.Contains("deadlock")
+                where run.IsDeadlock || run.Picture.AltText.Contains("aborts")
                 select 1 + 2 * step;
             $"[{string.Join(' ', deadlockTimes)}]"
             """));
@@ -242,7 +246,7 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     [Theory]
     [InlineData("coordinator.LoggedDecision ?? ", "", 35, "is aborted.*doesn't follow from “log: commit”")]
     [InlineData("?? \"abort\"", "?? \"commit\"", 25, "is committed.*doesn't follow from “log: empty”")]
-    [InlineData("databases.Select", "databases.Take(1).Select", 35, "haven't reached one outcome")]
+    [InlineData("databases.Select", "databases.Take(1).Select", 35, "committed and prepared, locked.*doesn't follow from")]
     [Trait("Runs", "InFull")]
     public async Task CrashPicture_WithRecoveryBroken_SaysSo(string before, string after, int crashAtMs, string caption)
     {
