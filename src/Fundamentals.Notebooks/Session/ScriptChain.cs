@@ -69,7 +69,7 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
         var dialect = new Dialect(_dialect);
         foreach (var (code, edits) in dialect.Rewrite(part.Code, name => CheckIsFree(name, part, _last)))
         {
-            var compiled = Compile(part with { Code = code }, new Origin(part, [edits]), dialect, cancellationToken);
+            var compiled = Replace(part with { Code = code }, new Origin(part, [edits]), dialect, cancellationToken);
             // What does not compile declares nothing.
             Volatile.Write(ref _dialect, new Dialect(dialect));
             yield return compiled;
@@ -118,6 +118,24 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
         {
             if (references.Objection(directive.File.ValueText, part.Path) is { } reason)
                 throw new CellDirectiveException(part.Path, directive.GetLocation().GetLineSpan().StartLinePosition.Line + 1, reason);
+        }
+    }
+
+    // Code that doesn't compile replaces nothing, so the old methods have to come back.
+    private CompiledPart Replace(CellPart part, Origin origin, Dialect dialect, CancellationToken cancellationToken)
+    {
+        var before = _last;
+        try
+        {
+            var root = Parse(part.Code, part.Path).GetCompilationUnitRoot(cancellationToken);
+            if (ReplacedMethods.Hide(root, _last) is [_, ..] hiding && new CellPart(part.Path, hiding) is var hider)
+                Compile(hider, new Origin(hider, []), dialect, cancellationToken);
+            return Compile(part, origin, dialect, cancellationToken);
+        }
+        catch
+        {
+            _last = before;
+            throw;
         }
     }
 
