@@ -213,7 +213,7 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
 
     [Fact]
     public async Task DrawFailover_WaitingForAFollower_SaysWhyBobsOrderIsNotConfirmed() =>
-        Assert.Contains("West waits for 2 copies, but has 1.", await chapter.RunAsync("DrawFailover(syncFollowers: 1)"));
+        Assert.Contains("West is still waiting. Copies so far: 1.", await chapter.RunAsync("DrawFailover(syncFollowers: 1)"));
 
     [Fact]
     public async Task RunWorkers_WithoutAPause_DrawsNone() =>
