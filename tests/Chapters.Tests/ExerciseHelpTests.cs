@@ -19,7 +19,7 @@ public sealed partial class ExerciseHelpTests(SessionWithTheCourse course) : ICl
         foreach (var chapter in Chapters)
         {
             var notebook = NotebookDocument.Load(Book.PathOf(chapter));
-            var count = notebook.Cells.Count(cell => cell.Source.Contains("### Exercise ", StringComparison.Ordinal));
+            var count = notebook.Cells.Count(cell => cell.Source.Contains("### Exercise: ", StringComparison.Ordinal));
 
             var help = await FindHelpAsync(notebook, highlighter);
 
@@ -30,7 +30,7 @@ public sealed partial class ExerciseHelpTests(SessionWithTheCourse course) : ICl
                 Assert.Equal(3, each.ToHtml().AsSpan().Count("class=\"hint\""));
                 Assert.Contains("<span class=", each.Code);
                 Assert.DoesNotContain("NotSolvedException", each.Code);
-                Assert.Contains($"href=\"solutions.html#{each.Exercise.Id.Replace(".", "")}-", each.Explanation);
+                Assert.Contains($"href=\"solutions.html#{MarkdownHtml.SlugOf(each.Exercise.Title)}\"", each.Explanation);
             });
         }
     }

@@ -44,8 +44,8 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
         """));
 
     [Fact]
-    public async Task Run_DiscardedTaskThrows_FailsTheCell() => Assert.Contains(
-        "A background task of client ann failed at 00:00:01: InvalidOperationException: Out of stock.",
+    public async Task Run_DiscardedTaskThrows_FailsTheCell() => Assert.Matches(
+        @"(?s)InvalidOperationException.*Out of stock\..*A background task of client ann failed at 00:00:01",
         await RunAsync("""
             var sim = new Simulation(seed: 1);
             sim.AddClient("ann", async ann =>
