@@ -116,7 +116,7 @@ public sealed partial class ExerciseHelpTests(SessionWithTheCourse course) : ICl
 
         Assert.True(exitCode == 0, output + error);
         var page = Tag().Replace(folder.Read("book/pasted.html"), "");
-        Assert.All(help, each => Assert.Contains($"Solved: {each.Exercise.Id} ", page));
+        Assert.All(help, each => Assert.Contains($"Solved: {each.Exercise.Title}", page));
     }
 
     private static async Task<List<ExerciseHelp>> FindHelpAsync(NotebookDocument notebook, CodeHighlighter highlighter)
