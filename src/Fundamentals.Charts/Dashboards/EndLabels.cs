@@ -1,6 +1,6 @@
 namespace Fundamentals.Charts;
 
-/// <summary>Labels a panel's lines in the right margin with their names and last values, or the peak of a spike.</summary>
+/// <summary>Labels a panel's lines in the right margin with their names and last values.</summary>
 internal sealed class EndLabels
 {
     // The book keeps room for labels on a phone only if this is over 100.
@@ -17,18 +17,22 @@ internal sealed class EndLabels
 
     private readonly Label[] _labels;
 
-    public EndLabels(Axis metric, IEnumerable<Series> lines) =>
-        _labels = [.. lines.Select(line => LabelOf(metric, line)).OrderByDescending(label => label.Value)];
+    public EndLabels(Axis metric, IEnumerable<Series> lines, PeakLabels peaks) => _labels =
+        [.. lines.Select(line => LabelOf(metric, line, peaks.Summarizes(line))).OrderByDescending(end => end.Value)];
 
     /// <summary>Gets the height in pixels that the panel needs to fit all labels.</summary>
     public int Height => _labels.Sum(label => label.Height);
+
+    /// <summary>Formats a value for plotly.js, with its unit if that's short.</summary>
+    public static string NumberOf(Axis metric, double value) =>
+        PlotlyText.Literal((metric.Unit?.Length > MaxUnitLength ? metric with { Unit = null } : metric).Format(value));
 
     public IEnumerable<DynamicObj.DynamicObj> Draw(Scale scale, string axis, int panelHeight, LineStyles styles)
     {
         double[] ends = [.. _labels.Select(label => (1 - scale.FractionOf(label.Value)) * panelHeight)];
         var centers = Spread(ends, panelHeight);
         return _labels.Select((label, i) => Attributes.Of(
-            ("text", string.Join("<br>", [.. label.Name, $"{styles.SwatchOf(label.Line)}{label.Number}"])),
+            ("text", string.Join("<br>", [.. label.Above, $"{styles.SwatchOf(label.Line)}{label.LastLine}"])),
             ("font", Attributes.Of(("color", styles.TextColorOf(label.Line)))),
             ("align", "left"),
             ("xref", "paper"),
@@ -67,28 +71,22 @@ internal sealed class EndLabels
         return centers;
     }
 
-    private static Label LabelOf(Axis metric, Series line)
+    private static Label LabelOf(Axis metric, Series line, bool isMarked)
     {
         var value = line.Points[^1].Y;
-        var (prefix, shown) = SummaryOf(line);
-        var number = PlotlyText.Literal(metric.Unit?.Length > MaxUnitLength
-            ? (metric with { Unit = null }).Format(shown)
-            : metric.Format(shown));
+
+        // A bare number would read as the line's average.
+        var prefix = line.Points.All(point => point.Y == value) ? "" : "last: ";
+        var number = NumberOf(metric, value);
         var name = Caption.Of(line.Name, TextWidth).Lines;
         string[] lines = [.. name, $"■ {prefix}{number}"];
         var phoneLines = lines.Sum(text => PlotlyText.Lines(text, PhoneLineLength).Count);
         var height = Math.Max(lines.Length * Caption.LineHeight, phoneLines * PhoneLineHeight);
-        return new Label(line, value, name, $"{prefix}<b>{number}</b>", height + Spacing);
+
+        // A queue that fills and drains has nothing to say at its end.
+        var text = isMarked ? name : [.. name, $"{prefix}<b>{number}</b>"];
+        return new Label(line, value, [.. text.SkipLast(1)], text is [.., var last] ? last : "", height + Spacing);
     }
 
-    // A bare number would read as the line's average. A queue that fills and drains has nothing to say at its end.
-    private static (string Prefix, double Value) SummaryOf(Series line)
-    {
-        var (first, last, peak) = (line.Points[0].Y, line.Points[^1].Y, line.Points.Max(point => point.Y));
-        if (line.Points.All(point => point.Y == last))
-            return ("", last);
-        return peak > 0 && Math.Max(first, last) <= peak / 4 ? ("peak: ", peak) : ("last: ", last);
-    }
-
-    private sealed record Label(Series Line, double Value, IReadOnlyList<string> Name, string Number, int Height);
+    private sealed record Label(Series Line, double Value, IReadOnlyList<string> Above, string LastLine, int Height);
 }

@@ -1,20 +1,43 @@
 namespace Fundamentals.Charts;
 
-/// <summary>Gives lines of one name the same look in every panel and run, and keeps red for faults.</summary>
-internal sealed class LineStyles(DashboardRun run)
+/// <summary>
+/// Gives lines of one name the same look in every panel and run. The usual names for demand, success, backlog and
+/// failure also keep their colors from one dashboard to the next, and no other line gets those colors.
+/// </summary>
+internal sealed class LineStyles
 {
     private const double MinTextContrast = 4.5;
 
-    private static readonly string[] Colors =
-        [Palette.Ink, Palette.ColorOf(0), Palette.ColorOf(4), Palette.ColorOf(2), Palette.ColorOf(5)];
-
-    private static readonly string[] Dashes = ["solid", "dot", "dashdot"];
-
-    private readonly string[] _names =
+    // Only whole names count, because "not served" and "served stale" aren't successes.
+    private static readonly (string Color, double Width, string[] Names)[] Meanings =
     [
-        .. run.Panels.SelectMany(panel => panel.Lines).Where(line => !line.IsTheory)
-            .Select(line => line.Name).Distinct(StringComparer.Ordinal),
+        (Palette.Ink, 1.5, ["offered load", "requests", "requested", "sent", "placed"]),
+        (Palette.ColorOf(2), 3, ["goodput", "responses", "served", "succeeded", "answered in time", "paid"]),
+        (Palette.ColorOf(4), 2, ["backlog", "queued", "waiting", "wait", "lag", "age", "dead letters"]),
+        (Palette.FaultText, 2, ["errors", "failed", "lost", "timed out"]),
     ];
+
+    // Widths alternate, so that neighbors differ in more than color.
+    private static readonly (string Color, double Width)[] Others =
+        [(Palette.ColorOf(0), 1.5), (Palette.ColorOf(3), 3), (Palette.ColorOf(5), 1.5), (Palette.Reference, 3)];
+
+    private static readonly string[] Dashes = ["solid", "dot", "dashdot", "longdash"];
+
+    private static readonly Look Theory = new(Palette.Reference, 1.5, "dash");
+
+    private readonly Dictionary<string, Look> _looks = new(StringComparer.Ordinal);
+
+    public LineStyles(DashboardRun run)
+    {
+        var panels = run.Panels
+            .Select(panel => panel.Lines.Where(line => !line.IsTheory).Select(line => line.Name).ToList()).ToList();
+        foreach (var name in new SortedSet<string>(panels.SelectMany(names => names), StringComparer.Ordinal))
+        {
+            var neighbors = panels.Where(names => names.Contains(name)).SelectMany(names => names)
+                .Select(_looks.GetValueOrDefault).ToList();
+            _looks[name] = LooksFor(name).MinBy(look => neighbors.Count(look.Equals))!;
+        }
+    }
 
     /// <summary>Gives the line's color if small text is readable in it, and the normal text color otherwise.</summary>
     public string TextColorOf(Series line) =>
@@ -24,13 +47,20 @@ internal sealed class LineStyles(DashboardRun run)
     public string SwatchOf(Series line) =>
         TextColorOf(line) == ColorOf(line) ? "" : $"<span style=\"color:{ColorOf(line)}\">■</span> ";
 
-    // Widths alternate, so that neighbors differ in more than color.
-    public DynamicObj.DynamicObj Of(Series line) => Attributes.Of(
-        ("color", ColorOf(line)),
-        ("width", line.IsTheory || IndexOf(line) % 2 == 0 ? 1.5 : 3),
-        ("dash", line.IsTheory ? "dash" : Dashes[IndexOf(line) / Colors.Length % Dashes.Length]));
+    public DynamicObj.DynamicObj Of(Series line) =>
+        Attributes.Of(("color", ColorOf(line)), ("width", LookOf(line).Width), ("dash", LookOf(line).Dash));
 
-    private string ColorOf(Series line) => line.IsTheory ? Palette.Reference : Colors[IndexOf(line) % Colors.Length];
+    private static IEnumerable<Look> LooksFor(string name)
+    {
+        var known = Meanings.Where(meaning => meaning.Names.Contains(name, StringComparer.OrdinalIgnoreCase))
+            .Select(meaning => (meaning.Color, meaning.Width)).ToArray();
+        var pens = known is [] ? Others : known;
+        return Dashes.SelectMany(_ => pens, (dash, pen) => new Look(pen.Color, pen.Width, dash));
+    }
 
-    private int IndexOf(Series line) => Math.Max(0, Array.IndexOf(_names, line.Name));
+    private string ColorOf(Series line) => LookOf(line).Color;
+
+    private Look LookOf(Series line) => line.IsTheory ? Theory : _looks.GetValueOrDefault(line.Name, Theory);
+
+    private sealed record Look(string Color, double Width, string Dash);
 }

@@ -11,7 +11,7 @@ internal sealed class RunLayout
 
     private readonly IReadOnlyList<DashboardRun> _runs;
     private readonly Scale _time;
-    private readonly (Axis Metric, Scale Scale, EndLabels Labels)[] _rows;
+    private readonly Row[] _rows;
     private readonly (Caption Name, Caption Outcome, FaultShading Faults)[] _columns;
     private readonly int _nameHeight;
     private readonly int _headerHeight;
@@ -22,11 +22,7 @@ internal sealed class RunLayout
         _runs = runs;
         var lines = runs.SelectMany(run => run.Panels).SelectMany(panel => panel.Lines);
         _time = new Scale(time, lines.SelectMany(line => line.Points).Select(point => point.X), padding: 0);
-        _rows =
-        [
-            .. runs[^1].Panels.Select((panel, row) =>
-                (panel.Metric, ScaleOf(panel.Metric, row), new EndLabels(panel.Metric, panel.Lines))),
-        ];
+        _rows = [.. runs[^1].Panels.Select((panel, row) => RowOf(panel.Metric, row))];
         var width = RunGrid.PhoneColumnWidth(runs.Count);
         _columns =
         [
@@ -60,10 +56,12 @@ internal sealed class RunLayout
         return layout;
     }
 
-    private Scale ScaleOf(Axis metric, int row)
+    private Row RowOf(Axis metric, int row)
     {
         var points = _runs.SelectMany(run => run.Panels[row].Lines).SelectMany(line => line.Points);
-        return new Scale(metric, points.Select(point => point.Y), VerticalPadding);
+        var peaks = new PeakLabels(metric, _runs.Select(run => run.Panels[row].Lines));
+        var scale = new Scale(metric, points.Select(point => point.Y), VerticalPadding, peaks.Headroom);
+        return new Row(metric, scale, new EndLabels(metric, _runs[^1].Panels[row].Lines, peaks), peaks);
     }
 
     private LinearAxis TimeAxis(int column) => _time.Draw().With(
@@ -83,9 +81,10 @@ internal sealed class RunLayout
     private IEnumerable<DynamicObj.DynamicObj> RowLabels(int row, LineStyles styles)
     {
         const int spaceAbove = 10;
-        var (metric, scale, labels) = _rows[row];
+        var (metric, scale, labels, peaks) = _rows[row];
         var top = (row == 0 ? _headerHeight : _grid.BottomOf(row - 1)) + spaceAbove;
         return labels.Draw(scale, RunGrid.AxisName("y", row), _grid.HeightOf(row), styles)
+            .Concat(peaks.Draw(_time, scale, RunGrid.AxisName("y", row), styles))
             .Append(_grid.Label(Caption.OneLine(metric.Heading), 0, top, Palette.Reference));
     }
 
@@ -100,4 +99,6 @@ internal sealed class RunLayout
         foreach (var label in faults.Labels(_grid, column))
             yield return label;
     }
+
+    private sealed record Row(Axis Metric, Scale Scale, EndLabels Labels, PeakLabels Peaks);
 }

@@ -9,7 +9,8 @@ internal sealed class Scale
     /// <param name="axis">The axis.</param>
     /// <param name="values">The values that must fit.</param>
     /// <param name="padding">The room beyond the outermost values, as a fraction of the distance between them.</param>
-    public Scale(Axis axis, IEnumerable<double> values, double padding)
+    /// <param name="headroom">More room beyond the highest value, in the same unit.</param>
+    public Scale(Axis axis, IEnumerable<double> values, double padding, double headroom = 0)
     {
         (_axis, _values) = (axis, [.. values]);
         double[] zero = axis.StartsAtZero && !axis.IsLogarithmic ? [0] : [];
@@ -17,7 +18,7 @@ internal sealed class Scale
         var (least, most) = (places.Min(), places.Max());
         if (least == most)
             most += Math.Max(1, Math.Abs(most));
-        (From, To) = (least - ((most - least) * padding), most + ((most - least) * padding));
+        (From, To) = (least - ((most - least) * padding), most + ((most - least) * (padding + headroom)));
     }
 
     public double From { get; }

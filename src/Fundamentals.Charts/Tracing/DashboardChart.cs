@@ -46,9 +46,10 @@ public static class DashboardChart
 
     /// <summary>
     /// Draws one run, or up to three side by side on the same scales, with their faults shaded. Instead of a legend,
-    /// the last run's lines are labeled with their names and last values, or with the peak if a line both starts
-    /// and ends far below it. Only lines that are sampled at regular times get gaps. Behind a slider, give the steps
-    /// the same <see cref="Axis.Covers"/>, so that their labels stay apart.
+    /// the last run's lines are labeled with their names and last values. If a panel's highest line starts and ends
+    /// far below its peak, each run's peak is labeled where it occurs. Lines with usual names, such as "offered load",
+    /// "goodput", "waiting" and "errors", always get the same colors. Only lines that are sampled at regular times get
+    /// gaps. Behind a slider, give the steps the same <see cref="Axis.Covers"/>, so that their labels stay apart.
     /// </summary>
     /// <param name="title">The title.</param>
     /// <param name="time">The horizontal axis of every panel. It can't be logarithmic.</param>

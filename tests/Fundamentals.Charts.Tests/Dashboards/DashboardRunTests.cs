@@ -40,7 +40,7 @@ public sealed class DashboardRunTests
         Assert.Equal(
             [
                 "sent<br>last: <b>900</b> at y 900",
-                "served<br>last: <b>0</b> at y 0",
+                $"served<br><span style=\"color:{Palette.ColorOf(2)}\">■</span> last: <b>0</b> at y 0",
                 $"wait<br><span style=\"color:{Palette.ColorOf(4)}\">■</span> last: <b>90 ms</b> at y2 90",
             ],
             Labels(layout).Where(label => label["ay"] is not null)
@@ -48,13 +48,45 @@ public sealed class DashboardRunTests
     }
 
     [Fact]
-    public void OfRuns_ALineThatRisesAndFallsBack_IsLabeledWithItsPeak()
+    public void OfRuns_ALineThatRisesAndFallsBack_HasEachRunsPeakLabeledWhereItOccurs()
     {
-        var run = new DashboardRun("stall", (new("queue", "requests"), [new("waiting", [(0, 1), (15, 600), (30, 3)])]));
+        static DashboardRun Queue(double at, double peak) =>
+            new("", (new("queue", "requests"), [new("jobs", [(0, 1), (at, peak), (30, 3)])]));
 
-        var label = Assert.Single(Labels(Draw(run)["layout"]!), label => label["ay"] is not null);
+        var labels = Labels(Draw(Queue(at: 10, peak: 5), Queue(at: 15, peak: 600))["layout"]!).ToList();
 
-        Assert.EndsWith("peak: <b>600</b> at 3", $"{label["text"]} at {Number(label["y"])}");
+        Assert.Equal("jobs", Assert.Single(labels, label => label["ay"] is not null)["text"].Text());
+        Assert.Equal(
+            [("peak: <b>5</b>", "x", 10, 5), ("peak: <b>600</b>", "x2", 15, 600)],
+            labels.Where(label => label["xref"].Text() != "paper")
+                .Select(label => (label["text"].Text(), label["xref"].Text(), Number(label["x"]), Number(label["y"]))));
+    }
+
+    [Fact]
+    public void OfRuns_ASpikeBelowAnotherLine_IsLabeledWithItsLastValue()
+    {
+        Series[] lines = [new("sent", [(0, 1), (30, 100)]), new("done", [(0, 1), (15, 16), (30, 0)])];
+
+        var labels = Labels(Draw(new DashboardRun("", (new("load"), lines)))["layout"]!);
+
+        Assert.Contains("done<br>last: <b>0</b>", labels.Select(label => label["text"].Text()));
+    }
+
+    [Fact]
+    public void OfRuns_UsualNames_KeepTheirColorsWhateverElseIsDrawn()
+    {
+        static JsonNode[] Looks(params string[] names) =>
+        [
+            .. Draw(new DashboardRun("", (new("load"), [.. names.Select(name => new Series(name, [(0, 1)]))])))["data"]!
+                .AsArray().Select(line => line!["line"]!),
+        ];
+
+        var success = Looks("goodput")[0]["color"].Text();
+        var looks = Looks("errors", "not served", "Served", "goodput");
+
+        Assert.Equal([false, false, true, true], looks.Select(look => look["color"].Text() == success));
+        Assert.Equal(Palette.FaultText, looks[0]["color"].Text());
+        Assert.NotEqual(looks[2]["dash"].Text(), looks[3]["dash"].Text());
     }
 
     [Fact]
