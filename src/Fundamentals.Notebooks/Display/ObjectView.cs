@@ -72,7 +72,7 @@ internal sealed class ObjectView
         {
             html.Append("<thead><tr>");
             foreach (var column in table.Columns)
-                html.Append(CultureInfo.InvariantCulture, $"<th scope=\"col\"{Align(column)}>{WebUtility.HtmlEncode(column.Name)}</th>");
+                html.Append(CultureInfo.InvariantCulture, $"<th scope=\"col\"{Align(column)}>{WebUtility.HtmlEncode(Heading.Of(column.Name))}</th>");
             html.Append("</tr></thead>");
         }
 

@@ -161,6 +161,24 @@ public sealed class ValueFormatterTests
     }
 
     [Fact]
+    public void Format_Table_HasWordsAsHeadingsButKeepsTheNamesInPlainText()
+    {
+        var bundle = ValueFormatter.Format(new
+        {
+            ChargedTwice = 1, hitRate = 1, ReadMs = 1, BytesPerMs = 1, TraceId = 1, WriteP99 = 1, P99Ms = 1,
+            MissedIn20Runs = 1, HTTPStatus = 1, n = 1, order_Id = 1,
+        });
+
+        Assert.Equal(
+            [
+                "Charged twice", "Hit rate", "Read (ms)", "Bytes per ms", "Trace ID", "Write p99", "P99 (ms)",
+                "Missed in 20 runs", "HTTP status", "n", "order_Id",
+            ],
+            System.Xml.Linq.XElement.Parse(bundle.TextOf(MimeBundle.Html)!).Descendants("th").Select(th => th.Value));
+        Assert.StartsWith("ChargedTwice  hitRate", bundle.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public void Format_LongSequence_SaysHowManyRowsThereAre() =>
         Assert.EndsWith("The first 50 of 60 rows.", ValueFormatter.Format(Enumerable.Range(0, 60).Select(n => new Node("n", n)).ToList()).Text, StringComparison.Ordinal);
 
