@@ -11,6 +11,9 @@ public sealed class ExcerptTests
         // ResilientClientTests runs this listing, because the shop has no retry budget.
         ("13-staying-up.ipynb", "at-work"),
 
+        // RedisVersionTests runs this listing, because the shop has no Redis.
+        ("15-caches.ipynb", "redis-version"),
+
         // EfCoreConcurrencyTests runs this listing, because the shop has no concurrency token.
         ("16-transactions.ipynb", "occ-text"),
     ];

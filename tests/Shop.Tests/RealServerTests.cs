@@ -35,7 +35,7 @@ public sealed class RealServerTests
 
         Assert.Empty(await titles.WaitAsync(Patience.Limit, Token));
         await Assert.ThrowsAsync<TaskCanceledException>(() => parcel.WaitAsync(Patience.Limit, Token));
-        Assert.Equal(OrderStatus.Pending, await charge.WaitAsync(Patience.Limit, Token));
+        await Assert.ThrowsAsync<TaskCanceledException>(() => charge.WaitAsync(Patience.Limit, Token));
     }
 
     [Fact]

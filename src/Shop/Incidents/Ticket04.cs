@@ -16,7 +16,8 @@ public sealed partial class Ticket04
         ann.Buy(purchase);
 
         world.RequireBooksBalance(Ledgers.Money | Ledgers.Stock);
-        world.Require(world.ChargesFor(purchase) <= 1, $"Ann was charged {world.ChargesFor(purchase)} times.");
+        var charges = world.ChargesFor(purchase);
+        world.Require(charges <= 1, $"Ann was charged {charges} times.{world.Network.KeyNote}");
     });
 
     [Fact]
@@ -50,7 +51,7 @@ public sealed partial class Ticket04
 
             world.Require(
                 world.ChargesFor(purchase) <= allowedCharges,
-                "Ann was charged again, because the shop retried after the provider had forgotten her idempotency key.");
+                $"Ann was charged again after the outage.{world.Network.KeyNote}");
         });
 
     // To another server, a checkout that is merely slow looks like one that has crashed.

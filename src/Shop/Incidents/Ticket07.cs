@@ -16,12 +16,15 @@ public sealed partial class Ticket07
             ann.Buy(ordinary);
             world.Scheduler.RunFor(TimeSpan.FromMinutes(5), until: () => world.HasShipped(ordinary));
             world.Require(
-                world.HasShipped(ordinary), "There's nothing wrong with Ann's order, but after 5 minutes it hasn't shipped.");
+                world.HasShipped(ordinary),
+                $"There's nothing wrong with Ann's order, but after 5 minutes it hasn't shipped.{world.ClockNote}");
 
             bool IsSetAside() => world.IsDeadLettered($"{unshippable.OrderId}");
             world.Skip(TimeSpan.FromHours(12), step: TimeSpan.FromMinutes(1), until: IsSetAside);
             world.Require(
-                IsSetAside(), "Bob has paid for an order that can't ship, but support can't find it in /admin/dead-letters.");
+                IsSetAside(),
+                "Bob has paid for an order that can't ship, but support can't find it in /admin/dead-letters."
+                    + world.ClockNote);
             world.RequireBooksBalance(Ledgers.Money | Ledgers.Stock);
         });
 

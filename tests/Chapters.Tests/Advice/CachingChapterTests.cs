@@ -32,7 +32,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
             public Task SetPriceAsync(Client app, int euros) => servers[app.Random.Next(3)].SetPriceAsync(app, euros);
         }
 
-        // What "In your service" recommends where a minute is too long.
+        // SharedCatalog with HybridCache. This counter is never lost, unlike the one in RedisVersionTests.
         class SharedHybridCatalog(HybridCache cache) : ICatalog
         {
             public async Task<Price> GetPriceAsync(Client app, CancellationToken token)

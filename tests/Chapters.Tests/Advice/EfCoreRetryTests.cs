@@ -78,6 +78,9 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
             public DbSet<Product> Products => Set<Product>();
             public DbSet<Order> Orders => Set<Order>();
 
+            protected override void OnModelCreating(ModelBuilder model) =>
+                model.Entity<Order>().HasOne<Book>().WithMany().HasForeignKey(order => order.BookId);
+
             protected override void OnConfiguring(DbContextOptionsBuilder options) =>
                 options.UseNpgsql(database, npgsql => _ = retries ? npgsql.EnableRetryOnFailure() : npgsql);
         }
@@ -298,5 +301,8 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
         .Replace("LoseEachResponse", $"LoseEachResponse{Guid.NewGuid():N}", StringComparison.Ordinal));
 
     private Task<string?> SellAsync(params string[] cells) => lab.RunOnPostgresAsync(
-        ["const int stock = 3;", lab.Source("ef-model"), lab.Source("ef-sell"), lab.Source("ef-sale"), .. cells]);
+    [
+        """await database.CreateCommand("DROP SCHEMA public CASCADE; CREATE SCHEMA public").ExecuteNonQueryAsync();""",
+        "const int stock = 3;", lab.Source("ef-model"), lab.Source("ef-sell"), lab.Source("ef-sale"), .. cells,
+    ]);
 }

@@ -98,6 +98,24 @@ public sealed class HttpTimeoutTests : IDisposable
     }
 
     [Fact]
+    public async Task HandlerTimeout_WithBufferBody_EndsACallWhoseBodyStalls()
+    {
+        var innerHeaders = new TaskCompletionSource(TaskCreationOptions.RunContinuationsAsynchronously);
+        var call = GetAsync(CreateClient(client =>
+        {
+            client.AddStandardResilienceHandler();
+            client.AddHttpMessageHandler(() => new BufferBody());
+            client.AddHttpMessageHandler(() => new HeaderWatcher(innerHeaders));
+        }));
+        await _server.StartResponseAsync();
+        await innerHeaders.Task.WaitAsync(_patience.Token);
+
+        _handlerTimers.FireAll();
+
+        await Assert.ThrowsAsync<TimeoutRejectedException>(() => call);
+    }
+
+    [Fact]
     public async Task HandlerBulkhead_WhileABodyStalls_AdmitsAnotherCall()
     {
         var client = CreateClient(client => AddHandler(client, "bulkhead of one"));

@@ -11,8 +11,10 @@ internal static class ReviewsListing
 {
     public static IHttpClientBuilder AddReviewsClient(IServiceCollection services, Uri reviewsUrl)
     {
+#pragma warning disable EXTEXP0001 // Two of these methods are marked experimental.
         var budget = new RetryBudget();
         var client = services.AddHttpClient<ReviewsClient>(http => http.BaseAddress = reviewsUrl);
+        client.RemoveAllResilienceHandlers();
         client.AddStandardResilienceHandler(options =>
         {
             options.RateLimiter.DefaultRateLimiterOptions.PermitLimit = 50;     // The bulkhead.
@@ -20,7 +22,7 @@ internal static class ReviewsListing
             options.AttemptTimeout.Timeout = TimeSpan.FromMilliseconds(100);
             options.CircuitBreaker.FailureRatio = 0.5;
             options.CircuitBreaker.MinimumThroughput = 10;
-            options.CircuitBreaker.SamplingDuration = TimeSpan.FromSeconds(2);
+            options.CircuitBreaker.SamplingDuration = TimeSpan.FromSeconds(30); // Must hold those 10 calls.
             options.Retry.MaxRetryAttempts = 1;
             options.Retry.Delay = TimeSpan.FromMilliseconds(20);                // Jitter is on by default.
             options.Retry.ShouldHandle = args =>                                // Runs after every attempt.
@@ -30,8 +32,9 @@ internal static class ReviewsListing
                 budget.RecordCall(); // Once per call.
                 return new(HttpClientResiliencePredicates.IsTransient(args.Outcome) && budget.TryAcquire());
             };
+            options.Retry.DisableForUnsafeHttpMethods();                        // Keep this last.
         });
-        client.ConfigureHttpClient(http => http.Timeout = TimeSpan.FromMilliseconds(280));
+        client.AddHttpMessageHandler(() => new BufferBody());
         return client;
     }
 }
@@ -46,6 +49,18 @@ class ReviewsClient(HttpClient http, ILogger<ReviewsClient> logger)
             logger.LogWarning(error, "No reviews for product {ProductId}", productId);
             return [];                                                  // The fallback.
         }
+    }
+}
+
+class BufferBody : DelegatingHandler
+{
+    protected override async Task<HttpResponseMessage> SendAsync(
+        HttpRequestMessage request, CancellationToken token)
+    {
+        var response = await base.SendAsync(request, token);
+        try { await response.Content.LoadIntoBufferAsync(token); }
+        catch { response.Dispose(); throw; }
+        return response;
     }
 }
 

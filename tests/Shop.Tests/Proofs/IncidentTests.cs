@@ -91,6 +91,7 @@ public sealed class IncidentTests
     [InlineData("serializable, retried with a dirty context", Outcome.Undecided, Outcome.Fails)]
     [InlineData("a transaction", Outcome.Fails, Outcome.Fails)]
     [InlineData("a transaction that writes first", Outcome.Undecided, Outcome.Fails)]
+    [InlineData("chapter 16's row lock", Outcome.Undecided, Outcome.Passes)]
     [InlineData("unquoted SQL", Outcome.Undecided, Outcome.Fails)]
     public async Task FixThatDependsOnTheDatabase_NeverPassesOnSqliteAlone(string name, Outcome onSqlite, Outcome onPostgres)
     {
@@ -101,6 +102,9 @@ public sealed class IncidentTests
             "serializable, retried with a dirty context" => RightFixes.WithSerializableRetry(""),
             "a transaction" => WrongFixes.WithTransaction(),
             "a transaction that writes first" => WithReadModifyWrite(),
+            "chapter 16's row lock" => WithReadModifyWrite().Edit("Checkout.cs", "db.Products.SingleAsync", """
+                db.Products.FromSql($@"SELECT * FROM ""Products"" FOR NO KEY UPDATE").SingleAsync
+                """),
             _ => RightFixes.WithReservation("""
                 var isReserved = await db.Database.ExecuteSqlAsync($"UPDATE Products SET Stock = Stock - 1 WHERE Id = {order.ProductId} AND Stock > 0") == 1;
                 """),
@@ -133,6 +137,19 @@ public sealed class IncidentTests
         (await Verdict.OfAsync(build with { Database = "Postgres" }, 5)).Is(onPostgres);
     }
 
+    [Theory]
+    [Trait("Runs", "InFull")]
+    [InlineData(1, "a new key per call", "HttpClient.Timeout")]
+    [InlineData(4, "no limit on the body", "TimeProvider")]
+    [InlineData(7, "a timeout that the consumer doesn't catch", "covers the body")]
+    [InlineData(10, "a timeout in a resilience handler", "turns it off")]
+    public async Task WrongFix_GetsNoClueAboutAnotherMistake(int ticket, string name, string clue)
+    {
+        var build = WrongFixes.All.Single(fix => (fix.Ticket, fix.Name) == (ticket, name)).Make().Build("Sqlite");
+
+        Assert.DoesNotContain(clue, (await Verdict.OfAsync(build, ticket)).Message);
+    }
+
     private static ShopBuild BrokenOn(string database) =>
         BrokenBuilds.TryGetValue(database, out var build) ? build : BrokenBuilds[database] = Broken.Build(database);
 
@@ -150,7 +167,7 @@ public sealed class IncidentTests
         5 => Repaired
             .Edit("Checkout.cs", "PaymentClient payments)", "PaymentClient payments, MessageQueue queue)")
             .Edit("Checkout.cs", "db.Outbox.Add(OutboxMessage.For(OrderPaid.From(order)));", "{ }")
-            .Edit("Checkout.cs", "await SettleAsync(order, status);", $"if (await SettleAsync(order, status) && status == OrderStatus.Paid) {RightFixes.Publish}"),
+            .Edit("Checkout.cs", "OrderWait.Record(", "TotalSeconds);", RightFixes.Publish),
         6 => Repaired.Edit("Fulfillment.cs", "db.Inbox.Add(new InboxEntry(order.OrderId));", ""),
         7 => Repaired.Edit("OrderConsumer.cs", "await OnFailureAsync(queue, message, error);", $"{RightFixes.Abandon} return false;"),
         8 => Repaired.WithBroken("Bestsellers.cs"),

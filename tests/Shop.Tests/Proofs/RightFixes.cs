@@ -42,7 +42,8 @@ internal static class RightFixes
                 .ExecuteUpdate(s => s.SetProperty(p => p.Stock, p => p.Stock - order.Quantity)) == 1;
             transaction.Commit();
             """)),
-        (4, "record first, charge again with a key, and then reconcile", () => RecordFirst(Broken.WithRepaired("PaymentClient.cs"), "payments.ChargeAsync")),
+        (4, "record first, charge again with a key, and then reconcile", () =>
+            RecordFirst(Broken.WithRepaired("PaymentClient.cs"), "payments.ChargeAsync").WithRepaired("PendingOrders.cs")),
         (4, "record first, cancel what has no charge, and refund late charges", () => WithCancellation()
             .Edit("PendingOrders.cs", "o.Status == OrderStatus.Pending", "o.Status != OrderStatus.Paid")
             .Edit("PaymentClient.cs", "FindAsync(Order order) =>", """
@@ -167,14 +168,15 @@ internal static class RightFixes
         """).Edit("Databases.cs", "UseNpgsql(connection)", "UseNpgsql(connection, npgsql => npgsql.EnableRetryOnFailure())");
 
     public static Variant RecordFirst(Variant shop, string findOutcome) => shop.WithRepaired("PendingOrders.cs", "PaymentSetup.cs")
+        .Edit("PendingOrders.cs", "var age =", "ReconcileAsync(order));", "await checkout.PayAsync(order);")
         .Edit("Workers.cs", "<OrderConsumer>();", "<OrderConsumer>().AddHostedService<PendingOrders>();")
         .Edit("Checkout.cs", "order.Status = await", "ToJson());\n        return order;", $$"""
                 db.Orders.Add(order);
                 await db.SaveChangesAsync();
-                return await FinishAsync(order, await payments.ChargeAsync(order));
+                return await SettleAsync(order, await payments.ChargeAsync(order));
             }
-            public async Task PayAsync(Order order) => await FinishAsync(order, await {{findOutcome}}(order));
-            async Task<Order> FinishAsync(Order order, OrderStatus status)
+            public async Task PayAsync(Order order) => await SettleAsync(order, await {{findOutcome}}(order));
+            public async Task<Order> SettleAsync(Order order, OrderStatus status)
             {
                 await using var transaction = await db.Database.BeginTransactionAsync();
                 var isFirst = await db.Orders.Where(o => o.Id == order.Id && o.Status == OrderStatus.Pending)

@@ -53,23 +53,29 @@ internal sealed record Verdict(Outcome Outcome, string Message)
     }
 
     /// <summary>Runs a scenario that isn't one of the incidents.</summary>
-    public static async Task RunAsync(ShopBuild build, Action<World> scenario)
+    public static Task RunAsync(ShopBuild build, Action<World> scenario) =>
+        WithAsync(build, () => Scenario.Run(scenario));
+
+    public static Task ForEachStepAsync(ShopBuild build, Action<World> scenario) =>
+        WithAsync(build, () => Scenario.ForEachStep(scenario));
+
+    public void Is(Outcome expected, string containing = "") => Assert.True(
+        Outcome == expected && Message.Contains(containing),
+        $"Expected: {expected} {containing}\nActual: {Outcome} {Message}");
+
+    private static async Task WithAsync(ShopBuild build, Func<Task> run)
     {
         var usual = ShopBuild.Current;
         ShopBuild.Current = build;
         try
         {
-            await Scenario.Run(scenario);
+            await run();
         }
         finally
         {
             ShopBuild.Current = usual;
         }
     }
-
-    public void Is(Outcome expected, string containing = "") => Assert.True(
-        Outcome == expected && Message.Contains(containing),
-        $"Expected: {expected} {containing}\nActual: {Outcome} {Message}");
 
     private static IEnumerable<(MethodInfo Method, object?[] Arguments)> CasesOf(Type tests, string prefix) =>
         from method in tests.GetMethods().OrderBy(method => method.MetadataToken)

@@ -33,7 +33,7 @@ internal static class WrongFixes
                     }
                 }
                 """)),
-        (1, "a new key per call", "charged 2 times", () => WithKey("Guid.NewGuid().ToString()")),
+        (1, "a new key per call", "different idempotency keys", () => WithKey("Guid.NewGuid().ToString()")),
         (1, "the customer and product as the key", "two separate orders", () => WithKey("order.Customer + order.ProductId")),
         (1, "no retries", "charged 2 times", () => Broken.Edit("PaymentSetup.cs", StandardHandler, ";")),
         (2, "assume that it was paid", "wasn't charged", () => WithOtherResponses("OrderStatus.Paid")),
@@ -41,8 +41,8 @@ internal static class WrongFixes
             WithOtherResponses("(int)response.StatusCode < 500 ? OrderStatus.Declined : OrderStatus.Pending")),
         (2, "nothing is a decline", "didn't get a 402", () =>
             Broken.Edit("PaymentClient.cs", "OrderStatus.Declined", "OrderStatus.Pending")),
-        (2, "a timeout is a decline", "it was charged", () => Repaired.Edit("PaymentClient.cs", "catch (Exception error) when (", """
-            catch (Polly.Timeout.TimeoutRejectedException) { return OrderStatus.Declined; } catch (Exception error) when (
+        (2, "a timeout is a decline", "it was charged", () => Repaired.Edit("Checkout.cs", "catch (Exception", """
+            catch (TaskCanceledException) { await SettleAsync(order, OrderStatus.Declined); } catch (Exception
             """)),
         (2, "every 4xx but 429 is a decline", "it was charged", () =>
             WithOtherResponses("(int)response.StatusCode is < 500 and not 429 ? OrderStatus.Declined : OrderStatus.Pending")),
@@ -58,7 +58,7 @@ internal static class WrongFixes
         (3, "never release a reservation", "its stock is 0", () => Repaired.Edit("Checkout.cs", "await ReleaseStockAsync(order);", "{ }")),
         (3, "release by writing a stock that was read earlier", "its stock is 3", () => Repaired
             .Edit("Checkout.cs", "await ReleaseStockAsync(order);", "(await db.Products.SingleAsync(p => p.Id == 1)).Stock = _stock + 1;")
-            .Edit("Checkout.cs", "var status =", "_stock = (await db.Products.SingleAsync(p => p.Id == 1)).Stock; var status =")
+            .Edit("Checkout.cs", "await PayAsync", "_stock = (await db.Products.SingleAsync(p => p.Id == 1)).Stock; await PayAsync")
             .Edit("Checkout.cs", "/// <summary>Takes", "int _stock;\n/// <summary>Takes")),
         (4, "refund in a catch block", "no record of her order", () => Broken
             .Edit("PaymentClient.cs", "/// <summary>Charges", """
@@ -76,11 +76,14 @@ internal static class WrongFixes
         (4, "cancel what has no charge yet", "status is Declined", WithCancellation),
         (4, "finish without checking the status", "its stock is 101", () =>
             Repaired.Edit("Checkout.cs", " && o.Status == OrderStatus.Pending", "")),
-        (4, "give up after ten minutes", "status is Declined", () => Repaired.Edit("PaymentClient.cs", "if (age < RetryWindow)", """
-            if (age > TimeSpan.FromMinutes(10)) return OrderStatus.Declined; if (age < RetryWindow)
+        (4, "give up after ten minutes", "status is Declined", () => Repaired.Edit("PendingOrders.cs", "if (age < RetryWindow)", """
+            if (age > TimeSpan.FromMinutes(10)) await checkout.SettleAsync(order, OrderStatus.Declined);
+            else if (age < RetryWindow)
             """)),
-        (4, "retry for as long as it takes", "had forgotten", () => Repaired.Edit("PaymentClient.cs", "FromHours(12)", "FromDays(99)")),
+        (4, "retry for as long as it takes", "had forgotten", () => Repaired.Edit("PendingOrders.cs", "FromHours(12)", "FromDays(99)")),
         (4, "no limit on the body", "set it after that", () => Repaired.WithBroken("PaymentSetup.cs")),
+        (4, "a job on the real clock", "TimeProvider", () => Repaired
+            .Edit("PendingOrders.cs", "return false;", "await Task.Delay(TimeSpan.FromMinutes(10)); return true;")),
         (5, "publish before saving", "no paid order", () => Broken
             .Edit("Checkout.cs", Publish, "{ }")
             .Edit("Checkout.cs", "db.Orders.Add(order);", $"if (order.Status == OrderStatus.Paid) {Publish} db.Orders.Add(order);")),
@@ -118,6 +121,10 @@ internal static class WrongFixes
             if (message.Deliveries >= 5) await queue.DeadLetterAsync(message, error.Message); else {Abandon}
             """)),
         (7, "no limit on the body", "set it after that", () => Repaired.WithBroken("WarehouseClient.cs")),
+        (7, "a timeout that the consumer doesn't catch", "hasn't shipped", () => WithWarehouseTimeout()
+            .WithRepaired("OrderConsumer.cs")
+            .Edit("WarehouseClient.cs", "FromSeconds(35)", "FromSeconds(60)")
+            .Edit("OrderConsumer.cs", "(Exception error)", "(Exception error) when (error is not OperationCanceledException)")),
         (7, "every 4xx is permanent", "never shipped", () =>
             Repaired.Edit("OrderConsumer.cs", "HttpStatusCode.UnprocessableEntity", "< HttpStatusCode.InternalServerError")),
         (8, "cache the task", "still down", () => Broken
@@ -126,9 +133,7 @@ internal static class WrongFixes
         (8, "a sliding expiration", "still doesn't show it", () =>
             WithCacheLock().Edit("Bestsellers.cs", "AbsoluteExpirationRelativeToNow", "SlidingExpiration")),
         (8, "cache for an hour", "still doesn't show it", () => Broken.WithRepaired("Bestsellers.cs")
-            .Edit("Bestsellers.cs", "        Expiration = ", "LocalCacheExpiration = TimeSpan.FromMinutes(1)", """
-                Expiration = TimeSpan.FromHours(1), LocalCacheExpiration = TimeSpan.FromHours(1)
-                """)),
+            .Edit("Bestsellers.cs", "FromMinutes(1)", "FromHours(1)")),
         (9, "remove the cache", "too busy", () =>
             Broken.Edit("ProductCatalog.cs", "cache.GetOrCreateAsync(", "cancellationToken);", "LoadAsync(id, cancellationToken);")),
         (9, "write the new price to the cache", "20 EUR", () => Broken.Edit("ProductCatalog.cs", Invalidate, """
@@ -159,13 +164,13 @@ internal static class WrongFixes
         (10, "a timeout that healthy calls miss", "recommends nothing", () => Broken.WithRepaired("RecommendationsClient.cs")
             .Edit("RecommendationsClient.cs", "FromMilliseconds(500)", "FromMilliseconds(250)")),
         (10, "a timeout in a resilience handler", "end at the headers", () => Broken.WithRepaired("RecommendationsClient.cs")
-            .Edit("RecommendationsClient.cs", ShortTimeout, "});", """
+            .Edit("RecommendationsClient.cs", ShortTimeout, "Handlers();", """
                 }).AddResilienceHandler("optional", p => Polly.TimeoutResiliencePipelineBuilderExtensions.AddTimeout(p, TimeSpan.FromSeconds(1)));
                 """)),
         (11, "always read the primary", "queried the primary", () => Broken.Edit("OrderHistory.cs", "ReplicaDb", "ShopDb")),
         (11, "the primary for five seconds after an order", "doesn't show that", () => WithStickyPrimary("MaxAge = TimeSpan.FromSeconds(5)")),
         (11, "one cookie for the last order", "doesn't show that", () => Repaired
-            .Edit("OrderEndpoints.cs", """$"{CookiePrefix}{order.Id}", "1",""", """ "last", $"{order.Id}",""")
+            .Edit("OrderEndpoints.cs", """$"order-{order.Id}", $"{order.Id}",""", """ "last", $"{order.Id}",""")
             .Edit("OrderEndpoints.cs", "RecentOrders(http)", """http.Cookies["last"] is { } id ? [id] : []""")),
         (11, "the primary if the list is empty", "doesn't show that", () => Broken.WithRepaired("OrderEndpoints.cs", "OrderHistory.cs")
             .Edit("OrderHistory.cs", "return hasCaughtUp", "return orders.Count > 0")),

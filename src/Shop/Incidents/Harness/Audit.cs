@@ -75,7 +75,7 @@ internal static class Audit
         (IsCharged: world.ChargesFor(order) > 0, status) switch
         {
             (true, null) => $"{order.Customer} was charged, but the shop has no record of her order.",
-            (_, "Pending") => $"{order.Customer}'s order is still pending, and nothing will finish it.{world.ClockNote}",
+            (_, "Pending") => $"{order.Customer}'s order is still pending after half an hour.{world.ClockNote}",
             (true, not "Paid") => $"{order.Customer} was charged, but the order's status is {status}.",
             (false, "Paid") => $"{order.Customer}'s order counts as paid, but the card wasn't charged.",
             _ => null,

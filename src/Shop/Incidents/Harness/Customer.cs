@@ -92,7 +92,9 @@ internal sealed class Customer(World world, string name)
             world.Scheduler.RunUntilIdle();
         }
 
-        world.Require(response.IsCompleted, $"{name} is still waiting for a response after {timeout.TotalSeconds} s.");
+        var stall = world.Network.StallNote(call => call.Actor == name);
+        world.Require(
+            response.IsCompleted, $"{name} is still waiting for a response after {timeout.TotalSeconds} s.{stall}");
         return response.GetAwaiter().GetResult();
     }
 

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net;
 using Shop.StandIns;
@@ -16,11 +17,27 @@ internal sealed class Network(World world)
 {
     private readonly Dictionary<Service, Func<string, Fault?>> _faults = [];
     private readonly List<string> _keys = [];
+    private readonly ConcurrentQueue<string?> _chargedKeys = [];
+    private readonly ConcurrentQueue<StalledBody> _stalls = [];
 
     public OutsideServices Outside { get; } = new(world.Scheduler.Clock);
 
     /// <summary>For each call: its URL, and the traces that it belongs to or links to.</summary>
     public List<(Uri Url, ActivityTraceId[] Traces)> Calls { get; } = [];
+
+    /// <summary>A sentence to add to a failure if the only order so far was charged repeatedly.</summary>
+    public string KeyNote => _chargedKeys.ToArray() switch
+    {
+        [.., { } earlier, { } last] when earlier == last =>
+            " The shop retried after the provider had forgotten the idempotency key.",
+        [.., not null, not null] =>
+            " The requests had different idempotency keys, so the provider took them for separate payments.",
+        _ => "",
+    };
+
+    /// <summary>What to add to a failure if a matching call is still waiting for its body, or else null.</summary>
+    public string? StallNote(Func<Step, bool> matches) =>
+        _stalls.FirstOrDefault(body => body is { IsAwaited: true, Call: { } call } && matches(call))?.Note;
 
     /// <summary>Makes calls fail from now on, or only a number of them, or only those whose body contains a text.</summary>
     public void Break(Service service, Fault fault, int times = int.MaxValue, string containing = "") =>
@@ -58,17 +75,33 @@ internal sealed class Network(World world)
         lock (Calls)
             Calls.Add((url, [.. CurrentTraces()]));
         var fault = _faults.GetValueOrDefault(service)?.Invoke(body) ?? Fault.Takes(TimeSpan.Zero);
-        var reply = fault.DoesTheWork ? Outside.Handle(request, body) : null;
+        var reply = fault.DoesTheWork ? Deliver(request, body) : null;
         world.Story.Record(step, Describe(reply, fault));
-        if (reply == OutsideServices.ReusedKey)
-            world.Story.AddClue("The provider refused a repeated key, because the request's body had changed.");
 
         await Task.Delay(fault.Delay, world.Scheduler.Clock, token);
         if (fault.Resets)
             throw new HttpRequestException("The connection was reset.");
         if (fault.Stalls)
-            return new((HttpStatusCode)reply!.Status) { Content = new StalledBody(world, server) };
+            return new((HttpStatusCode)reply!.Status) { Content = Stall(server, step) };
         return fault.Status is { } status ? new((HttpStatusCode)status) : reply!.ToResponse();
+    }
+
+    private Reply Deliver(HttpRequestMessage request, string body)
+    {
+        var charges = Outside.Charges.Count;
+        var reply = Outside.Handle(request, body);
+        if (Outside.Charges.Count > charges)
+            _chargedKeys.Enqueue(OutsideServices.IdempotencyKeyOf(request));
+        if (reply == OutsideServices.ReusedKey)
+            world.Story.AddClue("The provider refused a repeated key, because the request's body had changed.");
+        return reply;
+    }
+
+    private StalledBody Stall(Server server, Step? call)
+    {
+        var body = new StalledBody(world, server, call);
+        _stalls.Enqueue(body);
+        return body;
     }
 
     private static string Describe(Reply? reply, Fault fault) => (reply, fault) switch

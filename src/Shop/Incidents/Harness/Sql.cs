@@ -33,7 +33,7 @@ internal sealed partial record Sql(bool IsWrite, string Table, string Text)
         return $"{assignment.Groups["column"]} = {parameter?.Value ?? value.Trim('\'')}";
     }
 
-    [GeneratedRegex("""(?<!FOR |DO )\b(?<verb>INSERT( OR \w+)? INTO|UPDATE|DELETE FROM)\s+"?(?<table>\w+)""", Options, 1000)]
+    [GeneratedRegex("""(?<!FOR |KEY |DO )\b(?<verb>INSERT( OR \w+)? INTO|UPDATE|DELETE FROM)\s+"?(?<table>\w+)""", Options, 1000)]
     private static partial Regex Write();
 
     [GeneratedRegex("""\bFROM\s+"?(?<table>\w+)""", Options, 1000)]

@@ -22,12 +22,11 @@ internal sealed class Story(Scheduler scheduler)
             _lines.Add((Now, text, null));
     }
 
-    /// <summary>Adds a likely cause of a failure, which is shown after the story unless it's disposed first.</summary>
-    public IDisposable AddClue(string text)
+    /// <summary>Adds a likely cause of a failure, which is shown after the story.</summary>
+    public void AddClue(string text)
     {
         lock (_lines)
             _clues.Add(text);
-        return new Clue(this, text);
     }
 
     /// <summary>Records a finished step. A worker's steps show only if it changed something in that turn.</summary>
@@ -66,14 +65,5 @@ internal sealed class Story(Scheduler scheduler)
         foreach (var clue in _clues.Distinct())
             text.AppendLine().AppendLine(clue);
         return text.ToString();
-    }
-
-    private sealed class Clue(Story story, string text) : IDisposable
-    {
-        public void Dispose()
-        {
-            lock (story._lines)
-                story._clues.Remove(text);
-        }
     }
 }

@@ -55,9 +55,12 @@ internal sealed class World : IDisposable
     public int InitialStock { get; set; } = Facts.InitialStock;
 
     /// <summary>A sentence to add to a failure if a worker has stopped polling.</summary>
-    public string ClockNote => Server.WorkerNames.Order(StringComparer.Ordinal).FirstOrDefault(IsSilent) is { } worker
-        ? $" {worker} has gone quiet. The tests run on a fake clock, so its delays must come from TimeProvider."
-        : "";
+    public string ClockNote =>
+        Network.StallNote(call => call.IsByWorker && call.Time < Scheduler.Clock.GetUtcNow().AddMinutes(-2))
+        ?? (Server.WorkerNames.Order(StringComparer.Ordinal).FirstOrDefault(IsSilent) is { } worker
+            ? $" {worker} has made no query or call in the last ten minutes. The tests run on a fake clock, "
+                + "so if it's waiting for a timer, check that the timer is short and comes from TimeProvider."
+            : "");
 
     public Customer Customer(string name) => new(this, name);
 

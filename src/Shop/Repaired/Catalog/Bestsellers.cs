@@ -6,11 +6,8 @@ namespace Shop;
 /// <summary>The list on the front page. The query is expensive, so its result is cached.</summary>
 public sealed class Bestsellers(IDbContextFactory<ReplicaDb> replica, HybridCache cache)
 {
-    private static readonly HybridCacheEntryOptions OneMinute = new()
-    {
-        Expiration = TimeSpan.FromMinutes(1),
-        LocalCacheExpiration = TimeSpan.FromMinutes(1),
-    };
+    private static readonly HybridCacheEntryOptions OneMinute =
+        new() { Expiration = TimeSpan.FromMinutes(1) };
 
     // HybridCache runs one load per key on each server, and the other callers share its result.
     public async Task<int[]> GetAsync() =>

@@ -9,7 +9,7 @@ public sealed class ProductCatalog(IDbContextFactory<ShopDb> databases, HybridCa
     private static readonly HybridCacheEntryOptions OneMinute = new()
     {
         Expiration = TimeSpan.FromMinutes(1),
-        LocalCacheExpiration = TimeSpan.FromMinutes(1),
+        Flags = HybridCacheEntryFlags.DisableDistributedCache, // Each server has its own versions.
     };
 
     private readonly ConcurrentDictionary<int, int> _versions = new();
@@ -31,7 +31,6 @@ public sealed class ProductCatalog(IDbContextFactory<ShopDb> databases, HybridCa
         return rows > 0;
     }
 
-    // The versions belong to this server, so these keys must not go into a shared cache.
     private string KeyOf(int id) => $"product:{id}:v{_versions.GetValueOrDefault(id)}";
 
     private async ValueTask<ProductDetails?> LoadAsync(int id, CancellationToken cancellationToken)

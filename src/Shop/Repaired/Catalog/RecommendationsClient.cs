@@ -19,6 +19,7 @@ public sealed class RecommendationsClient(HttpClient http, ILogger<Recommendatio
     }
 }
 
+#pragma warning disable EXTEXP0001 // RemoveAllResilienceHandlers is marked experimental.
 public static class RecommendationsSetup
 {
     // No retries: the page can't wait for them, and a struggling service doesn't need more load.
@@ -29,5 +30,6 @@ public static class RecommendationsSetup
 
             // This covers the body too. A resilience handler's timeout ends at the headers.
             http.Timeout = TimeSpan.FromMilliseconds(500);
-        });
+        })
+        .RemoveAllResilienceHandlers(); // In case the app adds one to every client.
 }

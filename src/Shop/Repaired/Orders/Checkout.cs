@@ -1,9 +1,11 @@
 using System.Diagnostics.Metrics;
 using Microsoft.EntityFrameworkCore;
+using Polly;
 
 namespace Shop;
 
-public sealed class Checkout(ShopDb db, TimeProvider clock, PaymentClient payments)
+public sealed class Checkout(
+    ShopDb db, TimeProvider clock, ILogger<Checkout> logger, PaymentClient payments)
 {
     // From the click to the charge. The boundary at 1 s makes the count of slower orders exact.
     private static readonly Histogram<double> OrderWait = Telemetry.Meter.CreateHistogram<double>(
@@ -24,18 +26,29 @@ public sealed class Checkout(ShopDb db, TimeProvider clock, PaymentClient paymen
         {
             // The browser sent the same order again, or EF Core repeated a commit that had worked.
         }
+        catch (Exception error) when (
+            error is HttpRequestException or TaskCanceledException or ExecutionRejectedException)
+        {
+            // The card may have been charged, so PendingOrders has to finish this order.
+            logger.LogWarning(error, "The charge for order {OrderId} is unconfirmed", order.Id);
+        }
 
         return await db.Orders.AsNoTracking().SingleAsync(o => o.Id == order.Id);
     }
 
     /// <summary>Charges a pending order and records the result. It's safe to repeat.</summary>
-    public async Task PayAsync(Order order)
+    public async Task PayAsync(Order order) =>
+        await SettleAsync(order, await payments.ChargeAsync(order));
+
+    /// <summary>Records a payment's outcome, unless the order already has one.</summary>
+    public async Task SettleAsync(Order order, OrderStatus status)
     {
-        var status = await payments.ChargeAsync(order);
-        if (status != OrderStatus.Pending)
-            await SettleAsync(order, status);
+        if (status == OrderStatus.Pending || !await TrySettleAsync(order, status))
+            return;
         if (status == OrderStatus.Paid)
             OrderWait.Record((clock.GetUtcNow().UtcDateTime - order.PlacedAt).TotalSeconds);
+        if (status == OrderStatus.Canceled)
+            logger.LogError("The charge for order {OrderId} was refused or is overdue", order.Id);
     }
 
     private static Order SoldOut(Order order)
@@ -57,7 +70,7 @@ public sealed class Checkout(ShopDb db, TimeProvider clock, PaymentClient paymen
         return rows > 0;
     });
 
-    private Task<bool> SettleAsync(Order order, OrderStatus status) => TryCommitAsync(async () =>
+    private Task<bool> TrySettleAsync(Order order, OrderStatus status) => TryCommitAsync(async () =>
     {
         // Two servers may get here with the same order. Only one of them changes the row.
         var rows = await db.Orders

@@ -4,8 +4,6 @@ namespace Shop;
 
 public static class OrderEndpoints
 {
-    private const string CookiePrefix = "order-";
-
     public static void MapOrders(this IEndpointRouteBuilder app)
     {
         app.MapPost("/orders", PlaceOrderAsync);
@@ -30,7 +28,7 @@ public static class OrderEndpoints
         // One cookie per order, so that a late or repeated response can't overwrite a newer one.
         var forHalfADay = new CookieOptions { HttpOnly = true, MaxAge = TimeSpan.FromHours(12) };
         if (order.Status != OrderStatus.SoldOut)
-            http.Cookies.Append($"{CookiePrefix}{order.Id}", "1", forHalfADay);
+            http.Cookies.Append($"order-{order.Id}", $"{order.Id}", forHalfADay);
 
         return order.Status == OrderStatus.Canceled
             ? Results.Problem("The payment failed, and you weren't charged.", statusCode: 424)
@@ -38,11 +36,7 @@ public static class OrderEndpoints
     }
 
     private static string[] RecentOrders(HttpRequest http) =>
-    [
-        .. http.Cookies.Keys
-            .Where(name => name.StartsWith(CookiePrefix, StringComparison.Ordinal))
-            .Select(name => name[CookiePrefix.Length..]),
-    ];
+        [.. http.Cookies.Where(c => c.Key == $"order-{c.Value}").Select(c => c.Value)];
 
     private static bool IsSameRequest(Order a, Order b) =>
         (a.Customer, a.ProductId, a.Quantity, a.Address, a.Card)

@@ -6,6 +6,9 @@ namespace Shop;
 public sealed class PendingOrders(IServiceProvider root)
     : PollingWorker(root, TimeSpan.FromSeconds(30))
 {
+    private static readonly TimeSpan RetryWindow = TimeSpan.FromHours(12); // Keys last 24 hours.
+    private static readonly TimeSpan LongestDelay = TimeSpan.FromMinutes(15); // An assumption.
+
     protected override async Task<bool> PollAsync(IServiceProvider services)
     {
         // A younger order is probably still being handled by its own request.
@@ -20,7 +23,7 @@ public sealed class PendingOrders(IServiceProvider root)
         {
             try
             {
-                await services.GetRequiredService<Checkout>().PayAsync(order);
+                await FinishAsync(order, services);
             }
             catch (Exception error)
             {
@@ -30,5 +33,18 @@ public sealed class PendingOrders(IServiceProvider root)
         }
 
         return false;
+    }
+
+    private async Task FinishAsync(Order order, IServiceProvider services)
+    {
+        var checkout = services.GetRequiredService<Checkout>();
+        var payments = services.GetRequiredService<PaymentClient>();
+
+        // Retry while the provider remembers the key. Once no retry can be in flight, ask.
+        var age = Clock.GetUtcNow().UtcDateTime - order.PlacedAt;
+        if (age < RetryWindow)
+            await checkout.PayAsync(order);
+        else if (age > RetryWindow + LongestDelay)
+            await checkout.SettleAsync(order, await payments.ReconcileAsync(order));
     }
 }

@@ -11,6 +11,7 @@ public sealed class WarehouseClient(HttpClient http)
     }
 }
 
+#pragma warning disable EXTEXP0001 // RemoveAllResilienceHandlers is marked experimental.
 public static class WarehouseSetup
 {
     // No retries: the queue does those, without making the other orders wait.
@@ -21,5 +22,6 @@ public static class WarehouseSetup
 
             // This covers the body too. A resilience handler's timeout ends at the headers.
             http.Timeout = TimeSpan.FromSeconds(5);
-        });
+        })
+        .RemoveAllResilienceHandlers(); // In case the app adds one to every client.
 }
