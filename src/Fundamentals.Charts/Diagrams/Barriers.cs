@@ -1,4 +1,5 @@
 using Fundamentals.Faults;
+using Fundamentals.Simulator;
 
 namespace Fundamentals.Charts.Diagrams;
 
@@ -6,6 +7,12 @@ namespace Fundamentals.Charts.Diagrams;
 internal static class Barriers
 {
     public static bool IsBetweenNodes(Fault fault) => fault.Kind is FaultKind.Isolate || fault.Others.Count > 0;
+
+    /// <summary>Says whether a message's ends are on different sides of a fault.</summary>
+    public static bool Separates(Fault fault, Message message) =>
+        fault.Nodes.Contains(message.From) != fault.Nodes.Contains(message.To)
+        && (fault.Kind is FaultKind.Isolate
+            || fault.Others.Contains(message.From) || fault.Others.Contains(message.To));
 
     /// <summary>Lists the nodes that faults strike, in order: of a partition, its smaller side and one more.</summary>
     public static IEnumerable<string> Victims(IEnumerable<Fault> faults) => faults.SelectMany(fault =>

@@ -44,9 +44,30 @@ internal sealed class Canvas(double width)
     {
         title = Font.Clean(title, MaxTitleLength);
         Markers.AddText("heading", title);
-        Markers.AddText("key", howToRead);
+        if (howToRead.Length > 0)
+            Markers.AddText("key", howToRead);
         var y = Paragraph(new(Margin, Margin), width - (2 * Margin), title, Font.Title);
         return _pictureTop = Paragraph(new(Margin, y + 2), width - (2 * Margin), howToRead, Font.Body, Ink.Quiet);
+    }
+
+    /// <summary>Draws the title with a verdict under it, and a small key to the right of either if it fits.</summary>
+    public double Heading(string title, string howToRead, Explanation? verdict)
+    {
+        var (room, keyWidth) = (width - (2 * Margin), Font.Small.WidthOf(howToRead));
+        var (y, keyTop) = (14.0, 0.0);
+        Write("heading", Font.Clean(title, MaxTitleLength), Font.Title, isHarm: false);
+        if (verdict is not null)
+            Write("verdict", verdict.Text, Font.Verdict, verdict.IsHarm);
+        Markers.AddText("key", howToRead);
+        var corner = keyTop > 0 ? new Spot(width - Margin - keyWidth, keyTop) : new(Margin, y);
+        return _pictureTop = Math.Max(y, Paragraph(corner, room, howToRead, Font.Small, Ink.Quiet));
+
+        void Write(string kind, string text, Font font, bool isHarm)
+        {
+            Markers.AddText(kind, text, isHarm: isHarm);
+            y = Paragraph(new(Margin, y), room, text, font, isHarm ? Hue.Fault.Line : null) + 1;
+            keyTop = font.WidthOf(text) + 30 + keyWidth <= room ? y - 19 : keyTop;
+        }
     }
 
     /// <summary>Marks an area that a phone shows on its own, below the one before.</summary>
@@ -96,7 +117,7 @@ internal sealed class Canvas(double width)
     /// <summary>Draws one line of text from the middle of its left edge.</summary>
     public void Text(Spot left, string text, Font font, Ink? ink = null)
     {
-        _shapes.Append(Invariant, $"<text x=\"{left.X:0.#}\" y=\"{left.Y + (font.Size * 0.35):0.#}\"");
+        _shapes.Append(Invariant, $"<text x=\"{Px(left.X)}\" y=\"{Px(left.Y + (font.Size * 0.35))}\"");
         _shapes.Append(Invariant, $" font-size=\"{font.Size}\"");
         _shapes.Append(Invariant, $"{(font.IsBold ? " font-weight=\"700\"" : "")} {Fill(ink ?? Ink.Text)}");
         // textLength holds the text to its measured width, also on a machine that substitutes a wider font.
@@ -109,13 +130,19 @@ internal sealed class Canvas(double width)
 
     public void Rectangle(Box box, Ink fill, Ink? line = null, double radius = 4, bool isDashed = false)
     {
-        _shapes.Append(Invariant, $"<rect x=\"{box.Left:0.#}\" y=\"{box.Top:0.#}\"");
-        _shapes.Append(Invariant, $" width=\"{box.Width:0.#}\" height=\"{box.Height:0.#}\"");
+        _shapes.Append(Invariant, $"<rect x=\"{Px(box.Left)}\" y=\"{Px(box.Top)}\"");
+        _shapes.Append(Invariant, $" width=\"{Px(box.Width)}\" height=\"{Px(box.Height)}\"");
         _shapes.Append(Invariant, $" rx=\"{radius}\" {Fill(fill)}{(line is null ? "" : Stroke(line, 1.2, isDashed))}/>\n");
     }
 
     public void Line(Spot from, Spot to, Ink ink, double thickness = 1, bool isDashed = false) => _shapes.Append(
-        Invariant, $"<path d=\"M{from.X:0.#} {from.Y:0.#}L{to.X:0.#} {to.Y:0.#}\"{Stroke(ink, thickness, isDashed)}/>\n");
+        Invariant,
+        $"<path d=\"M{Px(from.X)} {Px(from.Y)}L{Px(to.X)} {Px(to.Y)}\"{Stroke(ink, thickness, isDashed)}/>\n");
+
+    /// <summary>Draws a dotted line, which ties a text to its subject and can't be taken for a message.</summary>
+    public void Dots(Spot from, Spot to, Ink ink) => _shapes
+        .Append(Invariant, $"<path d=\"M{Px(from.X)} {Px(from.Y)}L{Px(to.X)} {Px(to.Y)}\"")
+        .Append(Stroke(ink, 1.4, isDashed: false)).Append(" stroke-dasharray=\"1.4 2.6\"/>\n");
 
     /// <summary>Fills a path, or draws it as a line if it has a thickness.</summary>
     public void Path(string data, Ink ink, double thickness = 0) =>
@@ -148,14 +175,14 @@ internal sealed class Canvas(double width)
         _shapes.Append("</g>\n");
     }
 
-    public void Arrow(Spot from, Spot to, Ink ink, double thickness)
+    public void Arrow(Spot from, Spot to, Ink ink, double thickness, bool isDashed = false)
     {
         var length = double.Hypot(to.X - from.X, to.Y - from.Y);
         var back = to.Toward(from, (6 + (2 * thickness)) / length);
         var (dx, dy) = ((back.Y - to.Y) * 0.42, (to.X - back.X) * 0.42);
-        Line(from, back, ink, thickness);
-        _shapes.Append(Invariant, $"<path d=\"M{to.X:0.#} {to.Y:0.#}L{back.X + dx:0.#} {back.Y + dy:0.#}");
-        _shapes.Append(Invariant, $"L{back.X - dx:0.#} {back.Y - dy:0.#}z\" {Fill(ink)}/>\n");
+        Line(from, back, ink, thickness, isDashed);
+        _shapes.Append(Invariant, $"<path d=\"M{Px(to.X)} {Px(to.Y)}L{Px(back.X + dx)} {Px(back.Y + dy)}");
+        _shapes.Append(Invariant, $"L{Px(back.X - dx)} {Px(back.Y - dy)}z\" {Fill(ink)}/>\n");
     }
 
     public void Cross(Spot at, double radius, Ink ink, double thickness)
@@ -171,20 +198,20 @@ internal sealed class Canvas(double width)
         for (var x = 4 - box.Height; x < box.Width - 2; x += 11)
         {
             var (start, end) = (Math.Max(x, 1), Math.Min(x + box.Height, box.Width - 1));
-            path.Append(
-                CultureInfo.InvariantCulture,
-                $"M{box.Left + start:0} {box.Top + box.Height - start + x:0}l{end - start:0} {start - end:0}");
+            var (left, bottom) = ((int)(box.Left + start + 0.5), (int)(box.Bottom - start + x + 0.5));
+            var run = (int)(end - start + 0.5);
+            path.Append(Invariant, $"M{left} {bottom}l{run} {-run}");
         }
 
         _shapes.Append(Invariant, $"<path d=\"{path}\"{Stroke(ink, 3.5, isDashed: false)}/>\n");
     }
 
     /// <summary>Draws the number that ties a place in the picture to a sentence.</summary>
-    public void Badge(Spot center, int number)
+    public void Badge(Spot center, int number, Ink? ink = null)
     {
         var box = Geometry.Around(center, BadgeSize, BadgeSize);
         _badges.TryAdd(number, new(box));
-        Rectangle(box, Ink.Text, radius: BadgeSize / 2);
+        Rectangle(box, ink ?? Ink.Text, radius: BadgeSize / 2);
         CenteredText(center, number.ToString(CultureInfo.InvariantCulture), Font.Value, Ink.Paper);
     }
 
@@ -216,6 +243,15 @@ internal sealed class Canvas(double width)
             {{_shapes}}</svg>
             """);
         return new Diagram(svg.ReplaceLineEndings("\n"), altText);
+    }
+
+    // The same as the format "0.#", without the cost of parsing a custom format for every coordinate.
+    private static string Px(double value)
+    {
+        if (value is not (> 0 and < 1e6))
+            return value.ToString("0.#", Invariant);
+        var (whole, tenths) = Math.DivRem((int)((value * 10) + 0.500000000001), 10);
+        return tenths == 0 ? whole.ToString(Invariant) : whole.ToString(Invariant) + "." + tenths.ToString(Invariant);
     }
 
     private static string DarkRules(string property, Dictionary<string, Ink> inks) => string.Join(' ', inks.Values

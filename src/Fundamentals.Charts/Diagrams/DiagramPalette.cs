@@ -7,6 +7,7 @@ internal sealed record Ink(string Light, string Dark)
     public static readonly Ink Text = new("#1f2933", "#e4e1da");
     public static readonly Ink Quiet = new("#52606d", "#a9b1b9");
     public static readonly Ink Faint = new("#c4cad1", "#4b525a");
+    public static readonly Ink Period = new("#e3e7eb", "#30363c");
     public static readonly Ink Transaction = new("#eaf3fb", "#152530");
 }
 
@@ -14,6 +15,7 @@ internal sealed record Ink(string Light, string Dark)
 internal sealed record Hue(Ink Line, Ink Fill, Ink Stripe)
 {
     public static readonly Hue Empty = new(Ink.Faint, new("#f5f7f9", "#222629"), Ink.Faint);
+    public static readonly Hue Variable = new(Ink.Quiet, Ink.Paper, Ink.Faint);
     public static readonly Hue Neutral = new(Ink.Text, Ink.Paper, Ink.Faint);
 
     /// <summary>Red is reserved for faults and wrong results.</summary>

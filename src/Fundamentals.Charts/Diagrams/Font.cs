@@ -9,6 +9,7 @@ namespace Fundamentals.Charts.Diagrams;
 internal sealed record Font(int Size, bool IsBold = false)
 {
     public static readonly Font Title = new(20, IsBold: true);
+    public static readonly Font Verdict = new(15, IsBold: true);
     public static readonly Font Name = new(14, IsBold: true);
     public static readonly Font Value = new(13, IsBold: true);
     public static readonly Font Body = new(14);
@@ -24,6 +25,8 @@ internal sealed record Font(int Size, bool IsBold = false)
     ];
 
     public double LineHeight => Size + 5;
+
+    private double Scale => Size * (IsBold ? 0.0108 : 0.01);
 
     /// <summary>Makes any text one line of at most so many characters, all of which are valid in XML.</summary>
     public static string Clean(string text, int maxLength)
@@ -43,9 +46,17 @@ internal sealed record Font(int Size, bool IsBold = false)
 
     public double WidthOf(string text)
     {
-        var width = 0.0;
-        foreach (var rune in text.EnumerateRunes())
-            width += Advance(rune);
+        // Layout measures a lot of text, and decoding runes is slow in the browser's interpreter.
+        var (width, scale) = (0.0, Scale);
+        var widths = Widths;
+        for (var i = 0; i < text.Length; i++)
+        {
+            if (text[i] is >= ' ' and <= '~' and var letter)
+                width += scale * widths[letter - ' '];
+            else if (Rune.TryGetRuneAt(text, i, out var rune))
+                width += Advance(rune);
+        }
+
         return Math.Ceiling(width);
     }
 
@@ -62,7 +73,7 @@ internal sealed record Font(int Size, bool IsBold = false)
         var lines = new List<string>();
         for (var rest = text.Trim(); rest.Length > 0; rest = rest[lines[^1].Length..].TrimStart())
         {
-            var line = Prefix(rest, width);
+            var line = WidthOf(rest) < width ? rest : Prefix(rest, width);
             var space = line.Length == rest.Length ? -1 : rest.LastIndexOf(' ', line.Length);
             lines.Add(space > 0 ? rest[..space] : line);
         }
@@ -83,7 +94,7 @@ internal sealed record Font(int Size, bool IsBold = false)
         return text[..length];
     }
 
-    private double Advance(Rune rune) => Size * (IsBold ? 0.0108 : 0.01) * rune.Value switch
+    private double Advance(Rune rune) => Scale * rune.Value switch
     {
         >= ' ' and <= '~' => Widths[rune.Value - ' '],
         '“' or '”' or '’' => 33,

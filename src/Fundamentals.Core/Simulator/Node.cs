@@ -108,6 +108,8 @@ internal sealed class Node : INode, IReceiver
     /// <summary>Stops the node immediately, canceling its timers and dropping any buffered messages.</summary>
     public void Crash()
     {
+        if (_simulation.Trace.StateLog is { } log && _machine is IHasState machine)
+            log.RecordIfNeverStarted(_simulation.Now, Name, machine);
         _isUp = false;
         _startEvent?.Cancel();
         Incarnation++;

@@ -23,6 +23,12 @@ public sealed record NodeState(string? Value)
     /// <summary>Gets the node's current term, if its protocol has terms.</summary>
     public long? Term { get; init; }
 
+    /// <summary>
+    /// Gets the variable that decides what the node accepts, such as <c>highest token: 34</c>, if it has one. Lifelines
+    /// give it a bar of its own. It isn't data, so it never makes a replica out of date.
+    /// </summary>
+    public string? Variable { get; init; }
+
     /// <summary>Gets the entries of the node's log, oldest first. A long log may be cut to its end.</summary>
     public IReadOnlyList<LogSlot> Log { get; init; } = [];
 
@@ -37,7 +43,8 @@ public sealed record NodeState(string? Value)
     /// <summary>Compares all properties, and the logs entry by entry.</summary>
     public bool Equals(NodeState? other) =>
         other is not null
-        && (Value, IsReplica, Role, Term) == (other.Value, other.IsReplica, other.Role, other.Term)
+        && (Value, IsReplica, Role, Term, Variable)
+            == (other.Value, other.IsReplica, other.Role, other.Term, other.Variable)
         && Log.SequenceEqual(other.Log);
 
     /// <inheritdoc/>

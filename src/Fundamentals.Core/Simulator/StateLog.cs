@@ -38,6 +38,20 @@ internal sealed class StateLog
             Copies.Add(new CopyChange(at, cause, node, Key: null, state.Value is "" ? null : state.Value));
     }
 
+    /// <summary>Records what a node holds if it crashes before its first start.</summary>
+    public void RecordIfNeverStarted(TimeSpan at, string node, IHasState machine)
+    {
+        try
+        {
+            if (!_latest.ContainsKey(node))
+                Record(at, cause: 0, node, machine);
+        }
+        catch (Exception error) when (error is not (OperationCanceledException or ThreadInterruptedException))
+        {
+            // Its description may need what Start sets up, and recording must not change the run.
+        }
+    }
+
     private void RecordKeys(TimeSpan at, long cause, string node, IReplica store)
     {
         var contents = store.Contents;

@@ -25,7 +25,8 @@ public sealed class LifelinesTests
 
         var prose = new SvgLayout(Lifelines.Of(sim.Trace, "A read")).Prose;
 
-        string[] claims = ["separates left from right", "never reaches right", "“old”, which is out of date", "but right holds"];
+        string[] claims =
+            ["left cut off from right", "never reaches right", "“old”, which is out of date", "but right holds"];
         Assert.Equal(partitioned ? claims : [], claims.Where(prose.Contains));
     }
 
@@ -209,6 +210,8 @@ public sealed class LifelinesTests
             var svg = new SvgLayout(Lifelines.Of(trace, $"<b>Seed {seed}</b>", options));
 
             svg.AssertLegible($"Seed {seed}");
+            Assert.All(svg.Lines(LayoutTests.Thin, LayoutTests.Bold), arrow =>
+                Assert.DoesNotContain(svg.Texts, arrow.Crosses));
             Assert.Empty(svg.ElementNames.Except(["style", "rect", "path", "text"]));
             if (ReferenceEquals(trace, whole) && trace.Nodes.Count > 10)
                 Assert.Contains("trace.Among", svg.Prose);
@@ -221,8 +224,8 @@ public sealed class LifelinesTests
         var sim = TwoReplicas();
         sim.AddClient("ann", ann =>
         {
-            for (var i = 0; i < 9; i++)
-                ann.Send("left", $"message-{i}");
+            for (var i = 0; i < 12; i++)
+                ann.Note($"message-{i}");
             return Task.CompletedTask;
         });
         sim.RunUntilIdle();
@@ -230,7 +233,7 @@ public sealed class LifelinesTests
         var prose = new SvgLayout(Lifelines.Of(sim.Trace, "A burst")).Prose;
 
         Assert.Contains("No room to label", prose);
-        Assert.All(Enumerable.Range(0, 9), i => Assert.Contains($"message-{i}", prose));
+        Assert.All(Enumerable.Range(0, 12), i => Assert.Contains($"message-{i}", prose));
     }
 
     [Fact]

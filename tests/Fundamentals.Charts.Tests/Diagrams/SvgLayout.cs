@@ -1,3 +1,4 @@
+using System.Globalization;
 using System.Xml.Linq;
 
 namespace Fundamentals.Charts.Tests.Diagrams;
@@ -30,6 +31,17 @@ internal sealed class SvgLayout(Diagram diagram)
     /// <summary>Gets how many shapes are striped as out of date.</summary>
     public int StripedCount => _svg.Elements().Count(shape => (string?)shape.Attribute("stroke-width") == "3.5");
 
+    /// <summary>Gets the straight lines of some thicknesses.</summary>
+    public List<PlacedLine> Lines(params string[] thicknesses) =>
+    [
+        .. from shape in _svg.Elements()
+           where thicknesses.Contains((string?)shape.Attribute("stroke-width"))
+           let ends = Array.ConvertAll(
+               shape.Attribute("d")!.Value[1..].Split(' ', 'L'),
+               text => double.Parse(text, CultureInfo.InvariantCulture))
+           select new PlacedLine(ends[0], ends[1], ends[2], ends[3], shape.Attribute("stroke-dasharray") is not null),
+    ];
+
     public PlacedText this[string text] => Texts.First(placed => placed.Value == text);
 
     public void AssertLegible(string context)
@@ -43,6 +55,14 @@ internal sealed class SvgLayout(Diagram diagram)
             Assert.True(other is null, $"{context}: {text} overlaps {other}.");
         }
     }
+}
+
+internal sealed record PlacedLine(double X1, double Y1, double X2, double Y2, bool IsDashed)
+{
+    public bool Crosses(PlacedText text) => text.Right > Math.Min(X1, X2) && text.Left < Math.Max(X1, X2)
+        && text.Bottom > Math.Min(Y1, Y2) && text.Top < Math.Max(Y1, Y2) && Enumerable.Range(0, 101).Any(percent =>
+            (double.Lerp(X1, X2, percent / 100.0), double.Lerp(Y1, Y2, percent / 100.0)) is var (x, y)
+            && x > text.Left && x < text.Right && y > text.Top && y < text.Bottom);
 }
 
 internal sealed record PlacedText(string Value, double Left, double Baseline, double Width, double Size)

@@ -66,7 +66,8 @@ export class DiagramView extends HTMLElement {
       controls.append(player.caption);
       return controls;
     }
-    if (steps.length < 2) return controls;
+    // Steps that hide nothing would only move a ring. The presenter view still uses them, to show their sentences.
+    if (steps.length < 2 || steps.every(({ later }) => later.length === 0)) return controls;
     const stepper = new Stepper(steps, (step) => this.show(step));
     controls.prepend(...stepper.buttons);
     controls.append(stepper.caption);

@@ -70,8 +70,8 @@ export function readDrawing(address: string): Drawing | undefined {
     width,
     height,
     parts: parts.length > 0 ? parts : [{ x: 0, y: 0, width, height }],
-    above: all("heading, key").map(passageOf),
-    below: all("sentence, verdict, note").map(passageOf),
+    above: all("heading, verdict:has(~ key), key").map(passageOf),
+    below: all("sentence, verdict:not(:has(~ key)), note").map(passageOf),
     steps: all("step").map((step) => ({
       ...passageOf(step),
       mark: boxOf(step.getAttribute("mark")),

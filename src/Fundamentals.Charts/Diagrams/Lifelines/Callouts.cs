@@ -13,6 +13,15 @@ internal sealed record Callout(object Subject, TimeSpan At, int Priority, string
 {
     public bool IsHarm { get; init; }
 
+    /// <summary>Gets the sentence without what its arrow or label already says, if that's shorter.</summary>
+    public string? Brief { get; init; }
+
+    /// <summary>Gets its number in the picture, or 0 if it's only in the steps and the text alternative.</summary>
+    public int Number { get; init; }
+
+    /// <summary>Gets what orders it among the events of the same instant. Faults come first.</summary>
+    public long EventId => (Subject as Hop)?.Flight.End?.Id ?? (Subject as Remark)?.EventId ?? 0;
+
     /// <summary>Gets the name that the sentence starts with, if other nodes may do the same at the same time.</summary>
     public string? Actor { get; init; }
 }
@@ -20,6 +29,7 @@ internal sealed record Callout(object Subject, TimeSpan At, int Priority, string
 /// <summary>Tells a scene's story. Every sentence is tied to an event, so an edit can't leave it behind.</summary>
 internal static class Callouts
 {
+    private const int MaxGenerated = 3;
     private const int UsualCount = 4;
     private const int MaxCount = 8;
     private const int Notable = 2;
@@ -39,13 +49,16 @@ internal static class Callouts
                 ? Words.Time(callout.At) + callout.Text[actor.Length..] : callout.Text)
             .Select(Merge).DistinctBy(callout => callout.Text).OrderByDescending(callout => callout.Priority)
             .Where((callout, i) => i < UsualCount || callout.Priority >= Notable || scene.Options.IsChosen);
-        return [.. best.Take(MaxCount).OrderBy(callout => callout.At)];
+        var told = InOrder(best.Take(MaxCount)).ToList();
+        var shown = ChooseShown(told, scene.Options);
+        var number = 0;
+        return told.ConvertAll(callout => shown.Contains(callout) ? callout with { Number = ++number } : callout);
     }
 
     /// <summary>Describes every event that has a label, for stepping through them.</summary>
-    public static IEnumerable<Callout> All(Scene scene) => ExplainFaults(scene)
+    public static IEnumerable<Callout> All(Scene scene) => InOrder(ExplainFaults(scene)
         .Concat(scene.Hops.Where(hop => !hop.IsRoutine && scene.Ends(hop)).Select(hop => Explain(hop, scene)))
-        .Concat(scene.Remarks.Select(remark => Explain(remark, scene))).OrderBy(callout => callout.At);
+        .Concat(scene.Remarks.Select(remark => Explain(remark, scene))));
 
     /// <summary>Gives the author's verdict, or else what made the run fail, or else how the replicas differ.</summary>
     public static Explanation? Verdict(Scene scene)
@@ -62,16 +75,50 @@ internal static class Callouts
         return difference with { IsHarm = difference.IsHarm && isOver };
     }
 
+    private static IEnumerable<Callout> InOrder(IEnumerable<Callout> callouts) =>
+        callouts.OrderBy(callout => callout.At).ThenBy(callout => callout.EventId);
+
+    // Among equals, the sentences that lead up to the end, or to the last harm, matter most.
+    private static List<Callout> ChooseShown(List<Callout> told, LifelineOptions options)
+    {
+        var harm = told.FindLast(callout => callout.IsHarm);
+        var ranked = Enumerable.Reverse(told).OrderByDescending(callout =>
+            Rank(callout) - (callout.At > harm?.At && callout.Priority <= Notable ? 2 : 0));
+        return options.MaxSentences is { } max ? [.. ranked.Take(max)]
+            : [.. ranked.Where((callout, i) =>
+                IsChosen(callout) || i < (callout.Priority >= Notable ? MaxGenerated : 2))];
+
+        static bool IsChosen(Callout callout) =>
+            callout is { Priority: Authored } or { Subject: Hop { IsEmphasized: true } };
+    }
+
+    // A partition's or crash's sentence only repeats its label, whereas lost news, a new leader or a client's
+    // overwrite explains what follows.
+    private static int Rank(Callout callout) => callout switch
+    {
+        { IsHarm: true } => (2 * Authored) + 1,
+        { Subject: FaultSpan { Fault.Kind: not (FaultKind.Skew or FaultKind.Drift or FaultKind.Slow) }, Priority: 3 } =>
+            (2 * Notable) - 1,
+        { Subject: Hop { IsLost: true, Carries: not null }, Priority: Notable } => (2 * Notable) + 2,
+        { Subject: Hop { Change.After.State.Role: "leader" or "primary" } hop, Priority: Notable }
+            when hop.Change?.Before.State.Role != hop.Change?.After.State.Role => (2 * Notable) + 1,
+        { Subject: Hop { IsBetweenNodes: false, Change.Before.Value: not null }, Priority: Notable } =>
+            (2 * Notable) + 1,
+        _ => 2 * callout.Priority,
+    };
+
     private static Callout Merge(IEnumerable<Callout> same)
     {
         var first = same.First() with { Priority = same.Max(callout => callout.Priority) };
-        return same.Select(callout => callout.Actor).Distinct().Skip(1).OfType<string>().ToList() is [_, ..] others
-            ? first with
-            {
-                Priority = Math.Max(first.Priority, Notable),
-                Text = $"{first.Text} So {(others.Count > 1 ? "do" : "does")} {Words.List(others)}.",
-            }
-            : first;
+        if (same.Select(callout => callout.Actor).Distinct().Skip(1).OfType<string>().ToList() is not [_, ..] others)
+            return first;
+        var too = $" So {(others.Count > 1 ? "do" : "does")} {Words.List(others)}.";
+        return first with
+        {
+            Priority = Math.Max(first.Priority, Notable),
+            Text = first.Text + too,
+            Brief = (first.Brief ?? first.Text) + too,
+        };
     }
 
     private static Callout Tell(object subject, TimeSpan at, Explanation why) =>
@@ -117,13 +164,19 @@ internal static class Callouts
         var given = hop.Label.EndsWith('…') ? hop.Carries?.Label ?? hop.Label : hop.Label;
         var text = hop switch
         {
+            { Refusal: not null } => $"{to} refuses {message}.",
             { IsStaleResponse: true } => $"{from} gives {to} “{given}”, which is out of date.",
             { Flight.Dropped.Reason: DropReason.Late or DropReason.Unexpected } =>
                 $"{message} reaches {to}, which is no longer waiting for it.",
             { IsLost: true } => $"{message} never reaches {to}{(still is null ? "" : $", which {still}")}.",
             _ => $"{to} receives {message}{(still is null ? "" : $" and {still}")}.",
         };
-        return new Callout(hop, hop.Ended, hop.IsStaleResponse ? 3 : Notable, text) { IsHarm = hop.IsHarm };
+        return new Callout(hop, hop.Ended, hop.IsStaleResponse ? 3 : Notable, text)
+        {
+            IsHarm = hop.IsHarm,
+            Brief = hop is { IsLost: true, IsLate: false, Flight.Dropped.Reason: not DropReason.Unexpected }
+                ? $"This never reaches {to}." : null,
+        };
     }
 
     private static Callout ExplainChange(
@@ -142,7 +195,7 @@ internal static class Callouts
         var isLost = before.Value is { } value && value != after.Value && !scene.Options.IsChosen
             && subject is Hop { IsBetweenNodes: true } && !scene.Holdings.IsFirst(after)
             && scene.Holdings.Freshness.IsOnlyCopy(value);
-        var text = $"{actor} {action} and {Effect(before, after)}{(isOld ? ", which is already out of date" : "")}."
+        var text = $"{Effect(before, after)}{(isOld ? ", which is already out of date" : "")}."
             + (isLost ? $" No other replica ever held “{Words.Text(before.Value!, after.Value)}”." : "");
         var priority = (before, after) switch
         {
@@ -153,7 +206,11 @@ internal static class Callouts
             _ when before.Value == after.Value => 0,
             _ => scene.Holdings.IsFirst(after) || scene.Faults.Any(fault => fault.Begin <= at) ? Notable : 1,
         };
-        return new Callout(subject, at, priority, text) { Actor = isLost ? null : actor };
+        return new Callout(subject, at, priority, $"{actor} {action} and {text}")
+        {
+            Actor = isLost ? null : actor,
+            Brief = $"{actor} {text}",
+        };
     }
 
     private static string Effect(Holding before, Holding after)

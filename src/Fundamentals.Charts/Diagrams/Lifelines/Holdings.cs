@@ -20,6 +20,11 @@ internal sealed record Holding(string Node, NodeState State, string? Text, TimeS
     /// <summary>Gets the run's first long texts, from which this one's label must differ.</summary>
     public required List<string> LongTexts { get; init; }
 
+    /// <summary>
+    /// Gets a value indicating whether it's the node's deciding variable, which has a bar of its own.
+    /// </summary>
+    public bool IsVariable { get; init; }
+
     public string? Value => State.Value is "" ? null : State.Value;
 
     public string Label => field ??= Text is null ? "empty" : Words.Text(Text, LongTexts);
@@ -34,13 +39,18 @@ internal sealed class Holdings
 
     private readonly List<string> _longTexts = [];
     private readonly Dictionary<string, List<Holding>> _byNode = new(StringComparer.Ordinal);
+    private readonly Dictionary<string, List<Holding>> _variables = new(StringComparer.Ordinal);
     private readonly Dictionary<long, (Holding Before, Holding After)> _byCause = [];
     private readonly Dictionary<string, Holding> _first = new(StringComparer.Ordinal);
 
     public Holdings(Trace trace, Func<string, int>? colorOf)
     {
         foreach (var change in trace.States)
+        {
             Add(change, colorOf);
+            AddVariable(change);
+        }
+
         Calls = new StoreCalls(trace);
         Freshness = new Freshness(trace, Calls);
         foreach (var (node, held) in _byNode)
@@ -60,6 +70,8 @@ internal sealed class Holdings
     public bool IsFirst(Holding held) => held.Value is { } value && ReferenceEquals(_first[value], held);
 
     public IReadOnlyList<Holding> Of(string node) => _byNode.GetValueOrDefault(node) ?? [];
+
+    public IReadOnlyList<Holding> VariablesOf(string node) => _variables.GetValueOrDefault(node) ?? [];
 
     /// <summary>Finds what a node held once everything at that time had happened.</summary>
     public Holding? At(string node, TimeSpan time)
@@ -112,6 +124,19 @@ internal sealed class Holdings
             Restarts.Add((before, after));
         else
             _byCause[cause] = (before, after);
+    }
+
+    private void AddVariable(StateChange change)
+    {
+        var (at, node, state, _) = change;
+        var before = VariablesOf(node) is [.., var last] ? last : null;
+        var text = state.Variable is "" ? null : state.Variable;
+        if (before?.Text == text)
+            return;
+        before?.To = at;
+        _variables.TryAdd(node, []);
+        _variables[node].Add(
+            new(node, state, text, at) { Hue = Hue.Variable, LongTexts = _longTexts, IsVariable = true });
     }
 
     private Hue HueOf(NodeState state, string? text, Func<string, int>? colorOf) => state switch

@@ -1,3 +1,4 @@
+using Fundamentals.Networking;
 using Fundamentals.Simulator;
 using Fundamentals.Tracing;
 
@@ -18,6 +19,17 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
 
     /// <summary>Gets a value indicating whether it's background traffic, such as gossip that carries no news.</summary>
     public bool IsRoutine { get; init; }
+
+    /// <summary>
+    /// Gets a value indicating whether it's routine gossip that leads to nothing, and so isn't drawn.
+    /// </summary>
+    public bool IsNoise { get; init; }
+
+    /// <summary>Gets a value indicating whether it's lost without news, and its caller didn't wait for it.</summary>
+    public bool IsSpare { get; init; }
+
+    /// <summary>Gets the words at its crossbar, if the receiver refused it.</summary>
+    public string? Refusal { get; init; }
 
     /// <summary>Gets the replica's value that it returns to a client, or that it fails to pass on.</summary>
     public Holding? Carries { get; init; }
@@ -42,8 +54,13 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
 
     public bool IsLost => Flight.Dropped is not null;
 
-    public bool IsDecisive =>
-        IsEmphasized ?? (!IsRoutine && (Change is not null || IsLost || IsStaleResponse || HasNoEffect));
+    /// <summary>Gets a value indicating whether it was dropped only because its client had stopped waiting.</summary>
+    public bool IsLate => Flight.Dropped?.Reason is DropReason.Late;
+
+    public string Fate => IsLate ? " (too late)" : IsLost ? " (lost)" : "";
+
+    public bool IsDecisive => IsEmphasized ?? (!IsRoutine
+        && (Change is not null || (IsLost && !IsSpare) || IsStaleResponse || HasNoEffect || Refusal is not null));
 
     public Hue Hue => Why is { IsHarm: true } ? Hue.Fault
         : Change?.After.Hue is { } hue && hue != Hue.Empty ? hue : Carries?.Hue ?? Hue.Neutral;

@@ -4,13 +4,15 @@ using Fundamentals.Tracing;
 namespace Fundamentals.Charts.Diagrams;
 
 /// <summary>Finds which messages matter from what they did, so that it works for any protocol.</summary>
-internal sealed class HopClassifier(List<Flight> flights, Trace trace, Holdings holdings, LifelineOptions options)
+internal sealed class HopClassifier(
+    List<Flight> flights, Trace trace, Holdings holdings, Effects effects, LifelineOptions options)
 {
     // A kind of message that is sent more often than this is background traffic.
     private const int RoutineCount = 6;
 
     private readonly HashSet<string> _nodes = [.. trace.Nodes];
     private readonly HashSet<long> _causesOfSends = [.. flights.Select(flight => flight.Sent.Cause)];
+    private readonly Dictionary<Kind, object> _lastTold = [];
     private readonly HashSet<Kind> _lostNews = [];
     private readonly Dictionary<Kind, int> _counts = [];
     private readonly Dictionary<long, Flight> _requests = [];
@@ -50,15 +52,20 @@ internal sealed class HopClassifier(List<Flight> flights, Trace trace, Holdings 
             ?? (carries && held!.IsStaleAt(request.Sent.At) && held.IsStaleAt(flight.Sent.At)));
         var why = options.Explanation(flight.End) ?? options.Explanation(flight.Sent);
         var isEmphasized = why is not null ? true : options.Emphasize?.Invoke(message) ?? (options.IsChosen ? false : null);
-        var isFrequent = _counts[KindOf(flight)] > RoutineCount && (IsBetweenNodes(flight) ? !carries : !options.IsChosen);
-        var isRoutine = options.Routine?.Invoke(message) ?? (isFrequent && change is null && !isStale);
+        var refusal = flight.Arrived ? RefusalOf(flight) : null;
+        var isRoutine = refusal is null && isEmphasized != true
+            && (options.Routine?.Invoke(message) ?? (IsBackground(flight, carries) && change is null && !isStale));
         if (why is { IsHarm: true } && change is var (_, after))
             after.Hue = Hue.Fault;
         return new Hop(flight, change)
         {
             IsBetweenNodes = IsBetweenNodes(flight),
             IsEmphasized = isEmphasized,
-            IsRoutine = isRoutine && isEmphasized != true,
+            IsRoutine = isRoutine,
+            IsNoise = isRoutine && options.Routine is null && !options.ToScale && IsNoise(flight),
+            IsSpare = isEmphasized is null && flight.Dropped is not null && message.Request > 0
+                && !(carries && IsBetweenNodes(flight)) && !effects.IsAwaited(message),
+            Refusal = refusal,
             Carries = carries ? held : null,
             HasNoEffect = change is null && IsCommand(flight),
             Why = why,
@@ -68,6 +75,37 @@ internal sealed class HopClassifier(List<Flight> flights, Trace trace, Holdings 
             IsHarm = why?.IsHarm ?? (isStale && !_parallelRequests.Contains(request!)),
         };
     }
+
+    private string? RefusalOf(Flight flight) => options.Refused?.Invoke(flight.End!.Value) switch
+    {
+        [_, ..] reason => $"refused: {Words.Text(reason)}",
+        var reason => reason is not null || effects.IsRefused(flight.Message) ? "refused" : null,
+    };
+
+    private bool IsBackground(Flight flight, bool carries)
+    {
+        var (message, isFrequent) = (flight.Message, _counts[KindOf(flight)] > RoutineCount);
+        if (options.IsChosen)
+            return isFrequent && IsBetweenNodes(flight) && !carries;
+        if (IsBetweenNodes(flight))
+            return !carries && !effects.LeadsToNews(flight.End) && (isFrequent || IsIdleGossip(flight));
+
+        // A client that polls is shown its first call, and each response that differs from the one before.
+        var call =
+            new Kind(message.From, message.To, (_requests.GetValueOrDefault(message.Request) ?? flight).Message.Body);
+        var isRepeat = Equals(_lastTold.GetValueOrDefault(call), message.Body);
+        _lastTold[call] = message.Body;
+        return isFrequent && isRepeat;
+    }
+
+    // Lost heartbeats stay in the picture, because their absence is what a follower acts on.
+    private bool IsNoise(Flight flight) => IsBetweenNodes(flight) && !effects.LeadsToNews(flight.End)
+        && holdings.At(flight.Message.To, flight.Sent.At) is { State: var receiver }
+        && (flight.Dropped is null || receiver is { IsReplica: true, Role: null });
+
+    private bool IsIdleGossip(Flight flight) => effects.IsFromTimer(flight.Sent) && !effects.HasEffect(flight.End)
+        && holdings.At(flight.Message.From, flight.Sent.At) is { State.IsReplica: true } held
+        && held.Text == holdings.At(flight.Message.To, flight.Sent.At)?.Text;
 
     // The response is the replica's value, or a record with that value in it.
     private static bool Returns(Message response, Holding held) => held.State.Store is null && held.Value is { } value

@@ -26,7 +26,20 @@ public sealed record LifelineOptions
     public Func<TraceEvent, string?>? ExplainHarm { get; init; }
 
     /// <summary>
-    /// Gets the last line. Compute it from the run. Default: null, for a line that says so if a node threw
+    /// Gets a function that says in a few words why a node refused a message, given its delivery, or returns null if it
+    /// didn't. The arrow then ends in a crossbar. Default: none, which marks only the requests that are answered with a
+    /// <see cref="Fundamentals.Histories.Refusal"/> that had no effect.
+    /// </summary>
+    public Func<TraceEvent, string?>? Refused { get; init; }
+
+    /// <summary>
+    /// Gets how many sentences the picture shows at most, from 0. The others remain in its steps and text alternative.
+    /// Default: null, for three generated sentences, or up to eight of those that you choose.
+    /// </summary>
+    public int? MaxSentences { get; init; }
+
+    /// <summary>
+    /// Gets the line under the title. Compute it from the run. Default: null, for a line that says so if a node threw
     /// or the replicas differ.
     /// </summary>
     public string? Verdict { get; init; }
@@ -71,7 +84,7 @@ public sealed record LifelineOptions
     };
 }
 
-/// <summary>A lease, a wait or any other period, drawn as a bracket along one line.</summary>
+/// <summary>A lease, a wait or any other period, drawn as a bar on one line, or as a bracket if it has bars.</summary>
 /// <param name="Line">The name of the node or client.</param>
 /// <param name="From">When it begins, since the simulation's start.</param>
 /// <param name="To">When it ends.</param>

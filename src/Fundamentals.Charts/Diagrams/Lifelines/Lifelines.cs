@@ -14,14 +14,11 @@ public static class Lifelines
 {
     private const int MaxMessages = 40;
 
-    // Wider spacing gives crowded labels more room.
-    private static readonly double[] Spacings = [22, 40, 60, 90];
-
     /// <summary>Draws a run.</summary>
     /// <param name="trace">The run's trace, or a part of it such as <c>trace.Between(from, to)</c>.</param>
     /// <param name="title">What the diagram shows.</param>
     /// <param name="options">What to emphasize and mark, and how to space time.</param>
-    /// <exception cref="ArgumentException">The title is empty, the trace is off, or a period is invalid.</exception>
+    /// <exception cref="ArgumentException">The title is empty, the trace is off, or an option is invalid.</exception>
     public static Diagram Of(Trace trace, string title, LifelineOptions? options = null)
     {
         ArgumentNullException.ThrowIfNull(trace);
@@ -29,6 +26,8 @@ public static class Lifelines
         if (!trace.IsOn)
             throw new ArgumentException("The trace is off. Set SimulationOptions.Trace to true.", nameof(trace));
         options ??= new();
+        if (options.MaxSentences < 0)
+            throw new ArgumentException($"MaxSentences is {options.MaxSentences}. Use 0 or more.", nameof(options));
         if (options.Periods.FirstOrDefault(period => period.To < period.From) is { } backward)
             throw new ArgumentException($"The period '{backward.Label}' ends before it begins.", nameof(options));
         if (options.Periods.FirstOrDefault(period => !trace.Names.Contains(period.Line)) is { } stray)
@@ -42,19 +41,9 @@ public static class Lifelines
         for (var limit = MaxMessages; ; limit = limit * 3 / 4)
         {
             var scene = whole.Shortened(limit);
-            var axes = options.ToScale || limit == 1
-                ? [TimeAxis.ToScale(scene)]
-                : Spacings.Select(spacing => TimeAxis.ByEvents(scene, spacing)).TakeWhile(axis => axis.Fits);
-            Drawing? drawing = null;
-            foreach (var axis in axes)
-            {
-                drawing = new Drawing(scene, axis, title);
-                if (drawing.HasAllLabels)
-                    break;
-            }
-
-            if (drawing is not null)
-                return drawing.Finish();
+            var axis = options.ToScale || limit == 1 ? TimeAxis.ToScale(scene) : TimeAxis.ByEvents(scene, []);
+            if (axis.Fits)
+                return new Drawing(scene, Spacing.Choose(scene, axis)).Draw(title);
         }
     }
 }

@@ -11,6 +11,8 @@ internal sealed record Remark(string Line, TimeSpan At, string Text, string Acti
 {
     public (Holding Before, Holding After)? Change { get; init; }
 
+    public long EventId { get; init; }
+
     public bool IsRestart { get; init; }
 
     public Explanation? Why { get; init; }
@@ -21,14 +23,16 @@ internal sealed record Remark(string Line, TimeSpan At, string Text, string Acti
 /// <summary>Finds a trace's remarks.</summary>
 internal static class Remarks
 {
-    public static List<Remark> Of(Trace trace, Holdings holdings, LifelineOptions options)
+    public static List<Remark> Of(Trace trace, Holdings holdings, Effects effects, LifelineOptions options)
     {
         var rareTimers = options.IsChosen ? [] : FindRareTimers(trace.Whole);
         List<Remark> remarks = [];
         foreach (var happened in trace.Events)
         {
+            if (happened.Kind == TraceKind.Timeout && !options.IsChosen && !effects.IsAwaited(happened.Message!))
+                continue;
             if (Of(happened, holdings, options, rareTimers) is { } remark
-                && !(remarks is [.., var previous] && previous.Repeats(remark)))
+                && !remarks.TakeLast(2).Any(remark.Repeats))
                 remarks.Add(remark);
         }
 
@@ -81,6 +85,7 @@ internal static class Remarks
             TraceKind.Timeout => ("call times out", $"gives up on its call to {Words.Name(happened.Message!.To)}"),
             _ => ($"timer: {detail}", $"runs its “{detail}” timer"),
         };
-        return new Remark(happened.Node, happened.At, text, action) { Change = change, Why = why };
+        return new Remark(happened.Node, happened.At, text, action)
+            { Change = change, Why = why, EventId = happened.Id };
     }
 }

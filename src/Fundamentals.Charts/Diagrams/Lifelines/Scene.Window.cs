@@ -39,6 +39,7 @@ internal sealed partial record Scene
         Faults.Select(fault => fault.From),
         Periods.Select(period => period.From),
         .. Lines.Select(line => Bars(line).Select(held => held.From)),
+        .. Lines.Select(line => Variables(line).Select(held => held.From)),
     ];
 
     private Scene Window(TimeSpan from, int limit)

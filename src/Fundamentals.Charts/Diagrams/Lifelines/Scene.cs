@@ -45,7 +45,8 @@ internal sealed partial record Scene(
     {
         var flights = Flights.Of(trace);
         var holdings = new Holdings(trace, options.ColorOf);
-        var remarks = Diagrams.Remarks.Of(trace, holdings, options);
+        var effects = new Effects(trace);
+        var remarks = Diagrams.Remarks.Of(trace, holdings, effects, options);
         var active = flights.SelectMany(flight => (string[])[flight.Message.From, flight.Message.To])
             .Concat(remarks.Select(remark => remark.Line))
             .Concat(ReferenceEquals(trace, trace.Whole) ? trace.Nodes : options.Order.Intersect(trace.Nodes))
@@ -54,7 +55,7 @@ internal sealed partial record Scene(
         var lines = options.Order.Intersect(arranged).Union(arranged).ToList();
         var drawn = flights.Where(flight => flight.Message is var message
             && message.From != message.To && lines.Contains(message.From) && lines.Contains(message.To));
-        var hops = new HopClassifier([.. drawn], trace, holdings, options).Classify();
+        var hops = new HopClassifier([.. drawn], trace, holdings, effects, options).Classify();
         var times = trace.Events.Select(happened => happened.At).Concat(hops.Select(hop => hop.Sent));
         var from = ReferenceEquals(trace, trace.Whole) ? TimeSpan.Zero : times.DefaultIfEmpty().Min();
         var to = times.Concat(hops.Select(hop => hop.Ended)).DefaultIfEmpty().Max();
@@ -72,21 +73,23 @@ internal sealed partial record Scene(
     }
 
     /// <summary>Lists what a line holds during the scene. A value that lasted no time has no bar.</summary>
-    public IEnumerable<Holding> Bars(string line) =>
-        Holdings.Of(line).TakeWhile(held => held.From <= To).Where(held => held.To > From && held.To > held.From);
+    public IEnumerable<Holding> Bars(string line) => During(Holdings.Of(line));
+
+    /// <summary>Lists the values of a line's deciding variable during the scene.</summary>
+    public IEnumerable<Holding> Variables(string line) => During(Holdings.VariablesOf(line));
+
+    public IEnumerable<Holding> AllBars(string line) => Bars(line).Concat(Variables(line));
 
     /// <summary>Says whether a message reaches its end, by arriving or by being lost, during the scene.</summary>
     public bool Ends(Hop hop) => hop.Flight.End is not null && hop.Ended <= To;
-
-    /// <summary>Says whether a node's message has the same label as an earlier one sent at the same time.</summary>
-    public bool IsRepeat(Hop hop) => !hop.IsRoutine && hop.IsBetweenNodes && Hops.Exists(other =>
-        !other.IsRoutine && other.Flight.Sent.Id < hop.Flight.Sent.Id
-        && other.Sent == hop.Sent && other.Label == hop.Label);
 
     /// <summary>Explains a fault, if the author has a sentence for it.</summary>
     public Explanation? Why(FaultSpan span) => !Options.IsChosen ? null : Options.Explanation(Trace.Whole.Events.First(
         happened => happened.At == span.Begin && happened.Detail is FaultChange { Begins: true } change
             && change.Fault == span.Fault));
+
+    private IEnumerable<Holding> During(IEnumerable<Holding> all) =>
+        all.TakeWhile(held => held.From <= To).Where(held => held.To > From && held.To > held.From);
 
     // If there are too many, the lines go to the first stale read and the first faults, and then to whatever those talk to.
     private static List<string> Choose(List<string> active, Trace trace, IReadOnlyList<Flight> flights, Holdings holdings)

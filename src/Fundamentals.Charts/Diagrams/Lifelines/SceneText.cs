@@ -3,24 +3,26 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>The text around a lifelines diagram, and its text alternative.</summary>
 internal static class SceneText
 {
+    public const string OutOfDate = "out of date";
+
     private const int MaxListedLabels = 8;
     private const string ChooseAPart = "Choose a shorter part with trace.Between(from, to).";
 
-    public static string HowToRead(Scene scene) =>
+    public static string HowToRead(Scene scene, Layout layout) =>
         (scene.Lines.Exists(scene.Holdings.Has) ? "Each bar shows what a node holds." : "Each arrow is a message.")
         + (scene.Lines.SelectMany(scene.Bars)
             .Any(held => held.Stale.Exists(stale => stale.From <= scene.To && stale.To > scene.From))
-            ? " Stripes mean out of date." : "")
-        + (scene.Hops.Exists(hop => hop.IsRoutine) ? " Faint arrows are routine messages." : "")
-        + (scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop)) ? " Dashed lines are in flight." : "")
-        + (scene.Hops.Exists(scene.IsRepeat) ? " Identical messages share a label." : "");
+            && !layout.Captions.Exists(caption => caption.Lines is [OutOfDate]) ? " Stripes mean out of date." : "")
+        + (scene.Hops.Exists(hop => hop.IsRoutine && !hop.IsNoise) ? " Faint arrows are routine." : "")
+        + (scene.Hops.Exists(hop => hop.IsNoise) ? " Messages without news are left out." : "")
+        + (scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop)) ? " A line without a head is in flight." : "");
 
     /// <summary>Says what the picture leaves out.</summary>
-    public static IEnumerable<string> Omissions(Scene scene, IReadOnlyList<Chip> unplaced)
+    public static IEnumerable<string> Omissions(Scene scene, List<Misfit> misfits)
     {
-        if (unplaced.Count > 0)
+        if (misfits.Select(misfit => misfit.Text).OfType<string>().ToList() is [_, ..] unplaced)
         {
-            var labels = unplaced.Take(MaxListedLabels).Select(chip => $"“{chip.Text}” ({chip.Owner})");
+            var labels = unplaced.Take(MaxListedLabels);
             var more = unplaced.Count > MaxListedLabels ? $" and {unplaced.Count - MaxListedLabels} more" : "";
             yield return $"No room to label {string.Join(", ", labels)}{more}.";
         }
@@ -39,11 +41,11 @@ internal static class SceneText
             yield return $"The run continues after {Words.Time(scene.To)}. {ChooseAPart}";
     }
 
-    public static string AltText(Scene scene, string title, List<Callout> callouts)
+    public static string AltText(Scene scene, string title, List<Callout> callouts, Explanation? verdict)
     {
         var hops = scene.Hops.Where(hop => !hop.IsRoutine).Select(hop =>
             $"{Words.Time(hop.Sent)} {Words.Name(hop.Message.From)} → {Words.Name(hop.Message.To)}: {hop.Label}"
-            + (hop.IsLost ? " (lost)" : ""));
+            + (hop.Refusal is null ? hop.Fate : $" ({hop.Refusal})"));
         var remarks = scene.Remarks.Select(remark =>
             $"{Words.Name(remark.Line)} at {Words.Time(remark.At)}: {remark.Text}");
         var periods = scene.Periods.Select(period =>
@@ -53,9 +55,11 @@ internal static class SceneText
         [
             $"{Font.Clean(title, 200).TrimEnd('.')}.",
             $"Lifelines of {Numbers.List(scene.Lines.ConvertAll(Words.Name))}.",
-            .. callouts.Select((callout, index) => $"({index + 1}) {callout.Text}"),
-            Callouts.Verdict(scene)?.Text,
+            .. callouts.Select(callout => callout.Number > 0 ? $"({callout.Number}) {callout.Text}" : callout.Text),
+            verdict?.Text,
             .. scene.Lines.Select(line => Listed($"{Words.Name(line)} holds", scene.Bars(line).Select(Describe))),
+            .. scene.Lines.Select(line =>
+                Listed($"{Words.Name(line)} decides by", scene.Variables(line).Select(Describe))),
             Listed("Periods", periods),
             Listed("Notes", remarks),
             Listed("Messages", hops),

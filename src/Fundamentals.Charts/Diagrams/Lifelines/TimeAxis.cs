@@ -3,11 +3,10 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>Turns times into x positions, by interpolating between a few times that have a fixed one.</summary>
 internal sealed class TimeAxis
 {
-    /// <summary>The space on each side of a label inside its bar.</summary>
-    public const double Padding = 8;
-
+    private const double Padding = 8;
     private const double MaxWidth = 1120;
     private const double Lead = 16;
+    private const double MinSpacing = 22;
 
     private readonly TimeSpan[] _times;
     private readonly double[] _xs;
@@ -34,13 +33,18 @@ internal sealed class TimeAxis
         var end = scene.Options.Until > scene.To ? scene.Options.Until : scene.To;
         TimeSpan[] ticks =
             [.. times.Append(scene.From).Where(time => time < scene.To).Append(scene.To).Append(end).Distinct().Order()];
-        var pixelsPerTick = (right - left - (6 * Lead)) / Math.Max(1, (end - scene.From).Ticks);
-        double[] xs = [.. ticks.Select(time => left + Lead + ((time - scene.From).Ticks * pixelsPerTick))];
+
+        // The first values and the first message's label go before the first event.
+        var start = left + (5 * Lead);
+        var pixelsPerTick = (right - start - (5 * Lead)) / Math.Max(1, (end - scene.From).Ticks);
+        double[] xs = [.. ticks.Select(time => start + ((time - scene.From).Ticks * pixelsPerTick))];
         return new TimeAxis(left, ticks, xs, right, isToScale: true);
     }
 
-    /// <summary>Puts events at least some pixels apart, and further where a label between them needs the room.</summary>
-    public static TimeAxis ByEvents(Scene scene, double spacing)
+    /// <summary>
+    /// Spaces events evenly, and further apart where a bar, a note or a crowded message needs the room.
+    /// </summary>
+    public static TimeAxis ByEvents(Scene scene, List<object> crowded)
     {
         var left = LeftOf(scene);
         var needs = Needs(scene).ToList();
@@ -53,22 +57,30 @@ internal sealed class TimeAxis
                 .Where(time => time > scene.From && time < scene.To)
                 .Append(scene.From).Append(scene.To).Distinct().Order(),
         ];
-        var xs = new double[times.Length];
-        foreach (var (i, time) in times.Index())
+        needs.AddRange(crowded.Select(subject => RoomFor(subject, scene, times)).OfType<Need>());
+
+        // Any width that is left over goes to the narrowest steps, which evens out the arrows' slopes.
+        var ending = Array.ConvertAll(times, time => needs.FindAll(need => need.To == time));
+        var (xs, usual) = (new double[times.Length], Canvas.UsualWidth - Canvas.Margin);
+        var spacing = MinSpacing;
+        for (var step = 64; step >= 1; step /= 2)
+            spacing += Spread(spacing + step) <= usual ? step : 0;
+        return new TimeAxis(left, times, xs, Math.Max(usual, Spread(spacing)), isToScale: false);
+
+        double Spread(double distance)
         {
-            var next = i == 0 ? left + Lead : xs[i - 1] + spacing;
-            xs[i] = needs.Where(need => need.To == time).Select(End).Append(next).Max();
+            for (var i = 0; i < xs.Length; i++)
+                xs[i] = End(ending[i], i == 0 ? left + Lead + distance - MinSpacing : xs[i - 1] + distance);
+            return End(needs.FindAll(need => need.To > scene.To), xs[^1] + (2 * Lead) + distance - MinSpacing);
         }
 
-        var right = needs.Where(need => need.To > scene.To).Select(End).Append(xs[^1] + (2 * Lead)).Max();
-
-        // Any width that is left over goes between the events.
-        var spare = Math.Max(0, Canvas.UsualWidth - Canvas.Margin - right);
-        double[] spread = [.. xs.Select((x, i) => x + (spare * i / xs.Length))];
-        return new TimeAxis(left, times, spread, right + spare, isToScale: false);
-
-        double End((TimeSpan From, TimeSpan To, double Width) need) =>
-            (need.From < scene.From ? left : xs[Array.BinarySearch(times, need.From)]) + need.Width;
+        double End(List<Need> due, double x)
+        {
+            foreach (var need in due)
+                x = Math.Max(
+                    x, (need.From < scene.From ? left : xs[Array.BinarySearch(times, need.From)]) + need.Width);
+            return x;
+        }
     }
 
     /// <summary>Gets the x of a time. Times outside the scene are at the ends of the lines.</summary>
@@ -86,19 +98,42 @@ internal sealed class TimeAxis
     private static double LeftOf(Scene scene) => Canvas.Margin + 12 + scene.Lines
         .Select(line => Font.Name.WidthOf(Drawing.NameOf(line))).Append(Font.Small.WidthOf(Drawing.NotToScale)).Max();
 
-    // Each bar needs room for its label, and so does each note, up to its line's next message.
-    private static IEnumerable<(TimeSpan From, TimeSpan To, double Width)> Needs(Scene scene)
+    // A label gets its room in a step that no arrow spans, so that no message looks slow.
+    private static Need? RoomFor(object subject, Scene scene, TimeSpan[] times)
     {
-        foreach (var held in scene.Lines.SelectMany(scene.Bars))
-            yield return (held.From <= scene.From ? TimeSpan.MinValue : held.From, held.To, Width(held.Label));
-        foreach (var (line, at, text, _) in scene.Remarks)
+        var steps = new List<Need>();
+        var width = Font.Value.WidthOf((subject as Hop)?.Label ?? ((Holding)subject).Label) + (2 * Padding);
+        for (var i = 0; i <= times.Length; i++)
+            steps.Add(
+                new(i > 0 ? times[i - 1] : TimeSpan.MinValue, i < times.Length ? times[i] : TimeSpan.MaxValue, width));
+        if (subject is Hop hop)
+            return steps.Find(step => (step.To == hop.Sent || step.From == hop.Ended) && IsIdle(step));
+        var held = (Holding)subject;
+        var during = steps.FindAll(step => (step.From >= held.From || held.From <= scene.From) && step.To <= held.To);
+        return during.Find(IsIdle) ?? (during is [var first, ..] ? first with { Width = 2 * width } : null);
+
+        bool IsIdle(Need step) =>
+            !scene.Hops.Exists(other => !other.IsRoutine && other.Sent < step.To && other.Ended > step.From);
+    }
+
+    // Each bar needs room for its label, and so does each note, up to its line's next message.
+    private static IEnumerable<Need> Needs(Scene scene)
+    {
+        foreach (var held in scene.Lines.SelectMany(scene.AllBars))
+            yield return new(held.From <= scene.From ? TimeSpan.MinValue : held.From, held.To, Width(held.Label));
+        foreach (var period in scene.Periods.Where(period => period.To > period.From && period.To > scene.From))
+            yield return new(period.From, period.To, Width(Words.Text(period.Label)));
+        foreach (var (line, at, _, _) in scene.Remarks)
         {
             var next = scene.Hops.Where(hop => hop.Message.To == line).Select(hop => hop.Ended)
                 .Concat(scene.Remarks.Where(remark => remark.Line == line).Select(remark => remark.At))
                 .Where(time => time > at).Append(TimeSpan.MaxValue).Min();
-            yield return (at, next, Width(text) + Lead);
+            var together = scene.Remarks.Where(remark => remark.Line == line && remark.At == at).Take(2);
+            yield return new(at, next, together.Sum(remark => Width(remark.Text)) + Lead);
         }
 
         static double Width(string text) => Font.Value.WidthOf(text) + (2 * Padding) + 2;
     }
+
+    private sealed record Need(TimeSpan From, TimeSpan To, double Width);
 }

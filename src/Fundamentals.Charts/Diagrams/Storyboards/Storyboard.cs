@@ -20,6 +20,7 @@ public static class Storyboard
     /// <param name="title">What the diagram shows.</param>
     /// <param name="moments">
     /// One to eight times since the start, in order, each with a heading. A panel includes what happened at that time.
+    /// With none, it shows the start, the last note of each of the first six clients, and the end.
     /// </param>
     /// <exception cref="ArgumentException">The title is empty, there's no state, or the moments are wrong.</exception>
     public static Diagram Of(Trace trace, string title, params IReadOnlyList<(TimeSpan At, string Heading)> moments) =>
@@ -31,9 +32,10 @@ public static class Storyboard
         Trace trace, string title, Func<string, int>? colorOf,
         params IReadOnlyList<(TimeSpan At, string Heading)> moments)
     {
+        ArgumentNullException.ThrowIfNull(trace);
         ArgumentNullException.ThrowIfNull(moments);
         var uncaptioned = moments.Select(moment => new CaptionedMoment(moment.At, moment.Heading, Caption: ""));
-        return WithCaptions(trace, title, [.. uncaptioned], colorOf);
+        return WithCaptions(trace, title, moments.Count > 0 ? [.. uncaptioned] : DefaultMoments(trace), colorOf);
     }
 
     /// <summary>Draws a run with your own captions, which can say why. Compute any that depend on its result.</summary>
@@ -122,6 +124,17 @@ public static class Storyboard
         }
 
         return canvas.ToDiagram(bottom, string.Join('\n', sentences));
+    }
+
+    private static List<CaptionedMoment> DefaultMoments(Trace trace)
+    {
+        var results = trace.Events
+            .Where(happened => happened is { Kind: TraceKind.Note, Detail: not Client.Done }
+                && !trace.Nodes.Contains(happened.Node))
+            .Reverse().DistinctBy(note => note.Node).Reverse().Take(MaxMoments - 2)
+            .Select(note => new CaptionedMoment(note.At, $"{note.Node}: {note.Detail}", Caption: ""));
+        var end = trace.Events is [.., var last] ? last.At : TimeSpan.Zero;
+        return [new(TimeSpan.Zero, "At the start", Caption: ""), .. results, new(end, "In the end", Caption: "")];
     }
 
     private static NodeState StateAt(string node, IEnumerable<StateChange> changes, CaptionedMoment moment)
