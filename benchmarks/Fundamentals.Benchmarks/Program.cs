@@ -91,6 +91,9 @@ switch (args)
     case ["controls", var chromium, var book, var release]:
         await ControlCosts.PrintAsync(chromium, new Uri(book), new Uri(release));
         return;
+    case ["outcome-map", var chromium, var book, var release]:
+        await ControlCosts.PrintMapAsync(chromium, new Uri(book), new Uri(release));
+        return;
     case ["controls-memory", var chromium, var book]:
         await ControlCosts.PrintMemoryAsync(chromium, new Uri(book));
         return;

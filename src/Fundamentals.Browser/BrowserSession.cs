@@ -67,7 +67,7 @@ internal sealed class BrowserSession
     }
 
     /// <summary>Calls the function behind a cell's controls, and returns the new panel as HTML.</summary>
-    public string Move(string control, IReadOnlyDictionary<string, int> positions)
+    public string Move(string control, IReadOnlyDictionary<string, string> positions)
     {
         var html = "";
         _interactions.Run(control, positions, bundle => html = _messages.Render(bundle));

@@ -34,10 +34,10 @@ internal static partial class Engine
     /// <summary>Calls the function behind a cell's controls. To be called while no cell runs.</summary>
     /// <param name="control">The ID that <see cref="Controls"/> reported.</param>
     /// <param name="names">The controls' names.</param>
-    /// <param name="positions">The position of each.</param>
+    /// <param name="positions">The label that each is at.</param>
     /// <returns>The new panel, as HTML.</returns>
     [JSExport]
-    public static string Move(string control, string[] names, int[] positions) =>
+    public static string Move(string control, string[] names, string[] positions) =>
         Session!.Move(control, names.Zip(positions).ToDictionary(StringComparer.Ordinal));
 
     /// <summary>Answers a question about code without running it.</summary>

@@ -9,16 +9,18 @@ public sealed class ControlPanel
     private const int MaxOptions = 1_001;
     private const int MaxInputs = 12;
 
-    private readonly IReadOnlyDictionary<string, int> _positions;
+    private readonly IReadOnlyDictionary<string, string> _positions;
 
-    internal ControlPanel(IReadOnlyDictionary<string, int> positions) => _positions = positions;
+    internal ControlPanel(IReadOnlyDictionary<string, string> positions) => _positions = positions;
 
     /// <summary>Gets or sets what shows live controls. It returns false where it can't.</summary>
     internal static Func<Func<ControlPanel, object?>, bool>? Host { get; set; }
 
     internal List<ControlInput> Inputs { get; } = [];
 
-    internal (string Text, bool IsMet)? Verdict { get; private set; }
+    internal (string Text, bool IsMet, string Success)? Verdict { get; private set; }
+
+    internal (string Label, OutcomeKind Kind, string Detail)? Ending { get; private set; }
 
     /// <summary>
     /// Shows a function's result below the controls that it declares, and calls it again whenever one moves. Where
@@ -34,7 +36,7 @@ public sealed class ControlPanel
         ArgumentNullException.ThrowIfNull(show);
         if (Host?.Invoke(show) == true)
             return;
-        var panel = new ControlPanel(new Dictionary<string, int>(StringComparer.Ordinal));
+        var panel = new ControlPanel(new Dictionary<string, string>(StringComparer.Ordinal));
         var result = panel.Call(show);
         Console.WriteLine($"{panel.Describe()} To try other values, change `start` in the cell.");
         result?.Display();
@@ -44,24 +46,33 @@ public sealed class ControlPanel
     /// <param name="name">Its label, which must differ from the other controls'.</param>
     /// <param name="min">The lowest value.</param>
     /// <param name="max">The highest value.</param>
-    /// <param name="start">The value before it's moved, from <paramref name="min"/> to <paramref name="max"/>.</param>
-    /// <param name="step">The distance between values, for at most 1,000 steps. Default: 1.</param>
+    /// <param name="start">The value before it's moved. Outside the range, the nearer end is used.</param>
+    /// <param name="step">
+    /// The distance between values, for at most 1,000 steps. Default: 1 where that suits the range, and otherwise the
+    /// power of ten that gives 10 to 100 steps.
+    /// </param>
     /// <param name="unit">What follows the number, such as <c>ms</c>. Default: nothing.</param>
     /// <exception cref="ArgumentException">The name is blank or taken, or the numbers don't fit together.</exception>
     public T Slider<T>(string name, T min, T max, T start, T? step = null, string unit = "")
         where T : struct, INumber<T>
     {
-        if (!(min <= start && start <= max))
-            throw Invalid(name, $"starts at {start}, but its range is {min} to {max}. Change start or the range");
-        var count = (double.CreateSaturating(max) - double.CreateSaturating(min)) / double.CreateSaturating(step ?? T.One);
-        if (!((step ?? T.One) > T.Zero && count is >= 0 and < MaxOptions))
-            throw Invalid(name, $"needs a positive step that divides its range into at most {MaxOptions - 1} parts");
+        if (!(min <= max && T.IsFinite(min) && T.IsFinite(max)) || T.IsNaN(start))
+            throw Invalid(name, $"starts at {start}, but its range is {min} to {max}. Use finite numbers, lowest first");
+
+        // The range may depend on another control.
+        start = T.Clamp(start, min, max);
 
         // Decimals, so that three steps of 0.1 are 0.3.
         var (first, last) = (decimal.CreateSaturating(min), decimal.CreateSaturating(max));
+        var span = double.CreateSaturating(max) - double.CreateSaturating(min);
+        var distance = step is { } given ? decimal.CreateSaturating(given) : DefaultStep<T>(span);
+        if (!(distance > 0 && span / (double)distance < MaxOptions))
+            throw Invalid(name, $"needs a positive step that divides its range into at most {MaxOptions - 1} parts");
+        if (step is null && distance != 1)
+            first = Math.Floor(first / distance) * distance;
         List<T> values = [min, start, max];
         for (var value = first; value < last && values.Count <= MaxOptions + 2;)
-            values.Add(T.CreateSaturating(Math.Min(last, value += decimal.CreateSaturating(step ?? T.One))));
+            values.Add(T.CreateSaturating(Math.Min(last, value += distance)));
         return Add(name, "slider", [.. values.Distinct().Order()], start, value => Label(value, unit));
     }
 
@@ -94,12 +105,41 @@ public sealed class ControlPanel
     /// <param name="isMet">Whether the run has achieved it.</param>
     /// <exception cref="ArgumentException">The text is blank.</exception>
     /// <exception cref="InvalidOperationException">The panel already has a goal.</exception>
-    public void Goal(string text, bool isMet)
+    public void Goal(string text, bool isMet) => Goal(text, isMet, success: "");
+
+    /// <summary>Shows something for the reader to achieve, and what they have found when a run achieves it.</summary>
+    /// <param name="text">The task, such as "Find a load that never recovers."</param>
+    /// <param name="isMet">Whether the run has achieved it.</param>
+    /// <param name="success">A sentence that takes the task's place while it's met.</param>
+    /// <exception cref="ArgumentException">The text is blank.</exception>
+    /// <exception cref="InvalidOperationException">The panel already has a goal.</exception>
+    public void Goal(string text, bool isMet, string success)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(text);
+        ArgumentNullException.ThrowIfNull(success);
         if (Verdict is not null)
             throw new InvalidOperationException("Interact takes one goal. Combine the two conditions with &&.");
-        Verdict = (text, isMet);
+        Verdict = (text, isMet, success);
+    }
+
+    /// <summary>
+    /// Names this run's outcome. The panel then shows an outcome map, with a cell for each setting of its first two
+    /// controls.
+    /// </summary>
+    /// <param name="label">A word or two, such as "stale".</param>
+    /// <param name="kind">The cell's color and symbol.</param>
+    /// <param name="detail">A second, smaller line, such as "waits 98 ms". Default: nothing.</param>
+    /// <exception cref="ArgumentException">The label is blank, or the kind is unknown.</exception>
+    /// <exception cref="InvalidOperationException">The run already has an outcome.</exception>
+    public void Outcome(string label, OutcomeKind kind, string detail = "")
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(label);
+        ArgumentNullException.ThrowIfNull(detail);
+        if (!Enum.IsDefined(kind))
+            throw new ArgumentOutOfRangeException(nameof(kind), kind, "Use Safe, Lucky, Refused or Harm.");
+        if (Ending is { } first)
+            throw new InvalidOperationException($"This run's outcome is already '{first.Label}'. Call Outcome once.");
+        Ending = (label, kind, detail);
     }
 
     internal object? Call(Func<ControlPanel, object?> show)
@@ -113,10 +153,33 @@ public sealed class ControlPanel
     internal string Describe(bool hasFailed = false)
     {
         var values = string.Join(", ", Inputs.Select(input => $"{input.Name} = {input.Options[input.Value]}"));
-        var goal = Verdict is var (text, isMet)
-            ? $" Goal: {text} {(isMet && !hasFailed ? "Reached." : "Not reached yet.")}"
+        var goal = Verdict is var (text, isMet, success)
+            ? $" Goal: {text} {(isMet && !hasFailed ? $"Reached. {success}".TrimEnd() : "Not reached yet.")}"
             : "";
-        return $"Controls: {(values.Length == 0 ? "none" : values)}.{goal}";
+        var outcome = Ending is { } ending && !hasFailed ? $" Outcome: {ending.Label}." : "";
+        return $"Controls: {(values.Length == 0 ? "none" : values)}.{outcome}{goal}";
+    }
+
+    private static decimal DefaultStep<T>(double span)
+        where T : INumber<T>
+    {
+        var isWhole = T.IsZero(T.CreateSaturating(0.5));
+        return span < MaxOptions && (isWhole || span is 0 or >= 10)
+            ? 1
+            : decimal.CreateSaturating(Math.Pow(10, Math.Floor(Math.Log10(span)) - 1));
+    }
+
+    // A front end names an option by its label, so those that print the same get a number.
+    private static IEnumerable<string> Distinguish(IEnumerable<string> labels)
+    {
+        var taken = new HashSet<string>(StringComparer.Ordinal);
+        foreach (var label in labels)
+        {
+            var unique = label;
+            for (var copy = 2; !taken.Add(unique); copy++)
+                unique = $"{label} ({copy})";
+            yield return unique;
+        }
     }
 
     private static string Label<T>(T value, string unit)
@@ -144,14 +207,15 @@ public sealed class ControlPanel
             throw Invalid(name, "is declared twice. Keep its value in a variable, or give the second another name");
         if (Inputs.Count == MaxInputs)
             throw Invalid(name, $"is one too many, because Interact takes at most {MaxInputs}");
-        string[] labels = [.. values.Select(label)];
+        string[] labels = [.. Distinguish(values.Select(label))];
         var first = values.IndexOf(start);
-        if (first < 0)
-            throw Invalid(name, $"starts at '{label(start)}'. Change start to one of: {string.Join(", ", labels.Take(20))}");
 
-        // A range can depend on another control, and may have shrunk.
-        var position = Math.Clamp(_positions.GetValueOrDefault(name, first), 0, values.Count - 1);
-        Inputs.Add(new ControlInput(name, kind, labels, first, position));
-        return values[position];
+        // After an earlier control has moved, a list that depends on it may have lost its start.
+        if (first < 0 && Inputs.TrueForAll(input => input.Value == input.Start))
+            throw Invalid(name, $"starts at '{label(start)}'. Change start to one of: {string.Join(", ", labels.Take(20))}");
+        var added = new ControlInput(name, kind, labels, Start: 0, Value: 0);
+        added = added with { Start = first < 0 ? added.MoveTo(label(start)).Value : first };
+        Inputs.Add(added.MoveTo(_positions.GetValueOrDefault(name)));
+        return values[Inputs[^1].Value];
     }
 }

@@ -28,6 +28,20 @@ internal static class ControlCosts
         }
         """;
 
+    // Resolves to the ms from a click on "Try all" until 25 outcomes are painted.
+    private const string TimeTryAll = """
+        async panel => {
+            const [button, started] = [panel.shadowRoot.querySelector(".try-all"), performance.now()];
+            button.click();
+            await new Promise(done => new MutationObserver(() => button.textContent === "Stop" || done())
+                .observe(button, { childList: true }));
+            await new Promise(requestAnimationFrame);
+            const count = panel.shadowRoot.querySelectorAll(".setting:is(.safe, .lucky, .harm)").length;
+            if (count !== 25) throw new Error(`The map has ${count} outcomes instead of 25.`);
+            return performance.now() - started;
+        }
+        """;
+
     // Each control's cell, and the cell of the release that showed the same experiment.
     private static readonly (string Chapter, string Cell, string Released)[] Experiments =
     [
@@ -58,6 +72,22 @@ internal static class ControlCosts
             var first = times[0] / 1000;
             Console.WriteLine($"| {chapter[..2]} | {baseline:F1} | {first:F2} | {first / baseline:F2} | {WarmMedian(times):F0} |");
         }
+    }
+
+    /// <summary>Prints chapter 03's warm move beside a release's, and the time of "Try all" with five replicas.</summary>
+    /// <param name="chromium">The browser's executable.</param>
+    /// <param name="book">The address at which <c>serve</c> is running.</param>
+    /// <param name="release">The same for release ebbf8e6a.</param>
+    public static async Task PrintMapAsync(string chromium, Uri book, Uri release)
+    {
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--disable-gpu"] });
+        var (chapter, cell, _) = Experiments[0];
+        var (before, after) = await InTheBookAsync(browser, release, chapter, cell, old =>
+            InTheBookAsync(browser, book, chapter, cell, current => MoveInTurnAsync(old, current)));
+        Console.WriteLine($"Median warm move: {after:F0} ms. The release's: {before:F0} ms. Ratio: {after / before:F2}");
+        var tryAllMs = await InTheBookAsync(browser, book, chapter, cell, TryFiveReplicasAsync);
+        Console.WriteLine($"Try all, 5 by 5: {tryAllMs / 1000:F2} s, or {tryAllMs / before:F0} of the release's moves");
     }
 
     /// <summary>Prints the page's memory after 100 and 1,000 moves, each time after a garbage collection.</summary>
@@ -106,6 +136,35 @@ internal static class ControlCosts
             await window.ScrollToAsync(panel.Locator(".goal"));
             Console.WriteLine($"{chapter[..2]}: {WarmMedian(await MoveAsync(panel, 40)):F0} ms");
         }
+    }
+
+    // Taking turns exposes both pages to the same load on the machine. The first round starts their engines.
+    private static async Task<(double, double)> MoveInTurnAsync(ILocator first, ILocator second)
+    {
+        List<double> firstTimes = [], secondTimes = [];
+        for (var round = 0; round < 12; round++)
+        {
+            firstTimes.AddRange(await MoveAsync(first.Locator("control-panel"), 6));
+            secondTimes.AddRange(await MoveAsync(second.Locator("control-panel"), 6));
+        }
+
+        return (WarmMedian([.. firstTimes]), WarmMedian([.. secondTimes]));
+    }
+
+    // Adds two cities as a reader would. Running the cell compiles the edit, and fills in the first of the 25 settings.
+    private static async Task<double> TryFiveReplicasAsync(ILocator place)
+    {
+        var system = place.Page.Locator(".cell[data-key=system]");
+        await system.Locator(".hidden-input > summary").ClickAsync();
+        await system.Locator(".edit").ClickAsync();
+        await system.Locator(".cm-content").FillAsync("""
+            var rtt = RoundTrips.IbmCloud2024;
+            string[] cities = ["Frankfurt", "Washington DC", "Tokyo", "London", "Sydney"];
+            """);
+        await place.Locator(".run").ClickAsync();
+        await place.GetByText("1 of 25 tried").WaitForAsync(new() { Timeout = 300_000 });
+        await Task.Delay(TimeSpan.FromSeconds(2));
+        return await place.Locator("control-panel").EvaluateAsync<double>(TimeTryAll);
     }
 
     // What a move costs when there is nothing to compute or draw.

@@ -20,4 +20,12 @@ export function connectPanels(notebook: Notebook, runner: Runner): void {
     stop: () => runner.stop(),
     adopt: (panel) => window.book.adopt(panel),
   });
+  // Staleness is known only after an edit's event.
+  const forgetStale = (): void => queueMicrotask(() => {
+    const stale = notebook.cells.filter((cell) => notebook.isStale(cell));
+    for (const panel of stale.flatMap(panelsOf)) (panel as ControlPanel).forget();
+  });
+  notebook.on("edit", forgetStale);
+  notebook.on("remove", forgetStale);
+  forgetStale();
 }

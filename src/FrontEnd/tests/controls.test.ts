@@ -13,8 +13,8 @@ function create() {
   const sent: number[] = [];
   let pending: { resolve(state: ControlState): void; reject(error: Error): void };
   let time = 0;
-  const call = (read: () => Record<string, number>) => new Promise<ControlState>((resolve, reject) => {
-    sent.push(read().x!);
+  const call = (read: () => Record<string, string>) => new Promise<ControlState>((resolve, reject) => {
+    sent.push(Number(read().x));
     pending = { resolve, reject };
   });
   const moves = new Moves(stateAt(0), call, () => {}, () => time);
@@ -68,7 +68,7 @@ test("a new run of the cell keeps the reader's value, unless the start was edite
   void moves.set("x", 2, false);
   await finish();
   void moves.restart(stateAt(0, { options: ["0", "2", "4"] }));
-  assert.deepEqual(sent, [2, 1]);
+  assert.deepEqual(sent, [2, 2]);
   await finish();
   await moves.restart(stateAt(3, { start: 3 }));
   assert.deepEqual([moves.isCurrent, moves.inputs[0]!.value], [true, 3]);

@@ -62,6 +62,12 @@ export type ControlRequest =
   | { type: "move"; id: number; key: PanelKey | undefined; hash: string; positions: Positions }
   | { type: "stop" };
 
+/** The extension to the renderer: the keys of a cell that was edited, and of those below it. */
+export interface CodeEdited {
+  type: "edited";
+  cells: string[];
+}
+
 export type ControlResponse = { id: number } & (
   | { type: "moved"; state: ControlState }
   | { type: "failed"; message: string }

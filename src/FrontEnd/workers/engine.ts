@@ -13,7 +13,7 @@ import { startSqlite } from "./Sqlite/connections.js";
 interface Session {
   StartAsync(libraries: string[], name: string, progress: string | null): Promise<void>;
   RunAsync(run: number, name: string, code: string, keep: number, usings: string[], watch: number[]): Promise<boolean>;
-  Move(control: string, names: string[], positions: number[]): string;
+  Move(control: string, names: string[], positions: string[]): string;
   Query(name: string, inputJson: string): string;
 }
 

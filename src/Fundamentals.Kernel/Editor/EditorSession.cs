@@ -44,7 +44,7 @@ internal sealed class EditorSession : IDisposable
     }
 
     /// <summary>Calls the function behind a cell's controls, and returns their state, or null if it's interrupted.</summary>
-    public async Task<JsonObject?> MoveAsync(string control, Dictionary<string, int> positions, CancellationToken interrupt) =>
+    public async Task<JsonObject?> MoveAsync(string control, Dictionary<string, string> positions, CancellationToken interrupt) =>
         await _session.MoveAsync(control, positions, interrupt) is { } result ? ControlBundle.StateOf(result) : null;
 
     /// <summary>Answers one of the contract's queries.</summary>

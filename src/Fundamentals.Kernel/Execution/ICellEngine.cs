@@ -13,7 +13,7 @@ internal interface ICellEngine
     Task<CellResult> RunAsync(string code, int cellNumber, Action<CellOutput> emit, CancellationToken interrupt);
 
     /// <inheritdoc cref="CSharpSession.MoveAsync"/>
-    Task<MimeBundle?> MoveAsync(string id, IReadOnlyDictionary<string, int> positions, CancellationToken interrupt);
+    Task<MimeBundle?> MoveAsync(string id, IReadOnlyDictionary<string, string> positions, CancellationToken interrupt);
 
     /// <inheritdoc cref="CSharpSession.CheckCompleteness"/>
     (Completeness Answer, string Indent) CheckCompleteness(string code);

@@ -21,7 +21,7 @@ internal sealed class SessionEngine(CSharpSession session) : ICellEngine
         session.RunAsync(code, cellNumber, emit, interrupt);
 
     /// <inheritdoc/>
-    public Task<MimeBundle?> MoveAsync(string id, IReadOnlyDictionary<string, int> positions, CancellationToken interrupt) =>
+    public Task<MimeBundle?> MoveAsync(string id, IReadOnlyDictionary<string, string> positions, CancellationToken interrupt) =>
         session.MoveAsync(id, positions, interrupt);
 
     /// <inheritdoc/>

@@ -56,11 +56,15 @@ internal sealed class CommRequests(Task<ICellEngine> engine)
 
     public Widget Add(Widget widget) => _widgets[widget.Id] = widget;
 
-    public async Task<MimeBundle?> MoveAsync(string id, Dictionary<string, int> positions)
+    /// <summary>Returns a token that the kernel's next interrupt cancels.</summary>
+    public CancellationToken WatchForInterrupt()
     {
         // Not disposed, because an interrupt may come at any time, and it holds nothing.
         var moving = new CancellationTokenSource();
         _interrupt = moving.Cancel;
-        return await (await engine).MoveAsync(id, positions, moving.Token);
+        return moving.Token;
     }
+
+    public async Task<MimeBundle?> MoveAsync(string id, Dictionary<string, string> positions, CancellationToken stop) =>
+        await (await engine).MoveAsync(id, positions, stop);
 }

@@ -38,6 +38,9 @@ internal sealed class Widget
     /// <summary>Gets what handles a click, or a change that the reader has made.</summary>
     public Func<Request, Task> Changed { get; init; } = static _ => Task.CompletedTask;
 
+    /// <summary>Gets the properties that differ for a page that asks for its state, as one does after a reload.</summary>
+    public JsonObject Restored { get; init; } = [];
+
     public JsonNode? this[string property] => _state[property];
 
     /// <summary>Sends the properties that have changed.</summary>
@@ -55,6 +58,8 @@ internal sealed class Widget
     {
         if (data.Text("method") == "request_state")
         {
+            foreach (var (name, value) in Restored)
+                _state[name] = value?.DeepClone();
             Send(request, _state.DeepClone());
             return Task.CompletedTask;
         }

@@ -1,11 +1,11 @@
 using System.Diagnostics;
 using System.Net;
-using System.Text.Json;
 using System.Text.Json.Nodes;
 using Fundamentals.Kernel.Execution;
 using Fundamentals.Kernel.Requests;
 using Fundamentals.Notebooks.Controls;
 using Fundamentals.Notebooks.Display;
+using Input = Fundamentals.Kernel.Widgets.PanelState.Input;
 
 namespace Fundamentals.Kernel.Widgets;
 
@@ -20,11 +20,19 @@ internal sealed class WidgetPanel(CommRequests comms, string id, JsonObject firs
     private const string Fallback =
         "To move these controls, install jupyterlab_widgets and run the cell. Or change `start` in the cell.";
 
+    private const string Running = "Running… Interrupt the kernel to stop. ";
+
+    // A reloaded page has forgotten the displays' IDs, so a move couldn't update them.
+    private const string Reloaded = "The page was reloaded. Run this cell again to use its controls.";
+
     // A function that takes longer than this waits until the slider is released.
     private static readonly TimeSpan Slow = TimeSpan.FromMilliseconds(300);
 
     private readonly Dictionary<(string Name, string Kind), Widget> _widgets = [];
-    private State _shown = State.Of(first);
+    private readonly OutcomeTable _outcomes = new();
+    private PanelState _shown = PanelState.Of(first);
+    private bool _hasMetGoal;
+    private Widget? _tryAll;
     private Widget _box = null!;
     private Widget _reset = null!;
     private Widget _layout = null!;
@@ -38,7 +46,12 @@ internal sealed class WidgetPanel(CommRequests comms, string id, JsonObject firs
         _layout = comms.Add(new Widget(request, "Layout", new() { ["width"] = "100%", ["max_width"] = "720px" }));
         _style = comms.Add(new Widget(request, "DescriptionStyle", new() { ["description_width"] = "170px" }));
         _reset = comms.Add(new Widget(request, "Button", new() { ["description"] = "Reset" }) { Changed = ResetAsync });
-        _box = comms.Add(new Widget(request, "VBox", new() { ["children"] = Synchronize(request, isSlow: false) }));
+        _outcomes.Record(_shown.Positions(), _shown);
+        var notice = comms.Add(new Widget(request, "Label", new() { ["value"] = Reloaded }));
+        _box = comms.Add(new Widget(request, "VBox", new() { ["children"] = Synchronize(request, isSlow: false) })
+        {
+            Restored = { ["children"] = new JsonArray(notice.Reference) },
+        });
         var view = new JsonObject { ["model_id"] = _box.Id, ["version_major"] = 2, ["version_minor"] = 0 };
         emit(new DisplayOutput(MimeBundle.From([new(ViewMimeType, view.ToJsonString()), new(MimeBundle.PlainText, Fallback)])));
         emit(new DisplayOutput(Caption(""), CaptionId));
@@ -51,29 +64,45 @@ internal sealed class WidgetPanel(CommRequests comms, string id, JsonObject firs
         ? JsonNode.DeepEquals(widget["value"], true) ? 1 : 0
         : (widget["index"] as JsonValue)?.TryGetValue(out int index) == true ? index : input.Start;
 
-    private Task ResetAsync(Request request)
-    {
-        foreach (var input in _shown.Inputs)
-            _widgets[(input.Name, input.Kind)].Update(request, PositionOf(input, input.Start));
-        return MoveAsync(request);
-    }
+    private string LabelOf(Input input) =>
+        input.Options[Math.Clamp(PositionOf(input, _widgets[(input.Name, input.Kind)]), 0, input.Options.Length - 1)];
 
-    private async Task MoveAsync(Request request)
+    private Task ResetAsync(Request request) => MoveAsync(request, new(StringComparer.Ordinal));
+
+    private Task MoveAsync(Request request) =>
+        MoveAsync(request, _shown.Inputs.ToDictionary(input => input.Name, LabelOf, StringComparer.Ordinal));
+
+    private async Task TryAllAsync(Request request)
     {
         using var outputs = new OutputPublisher(request, executionCount: 0);
-        var positions = _shown.Inputs.ToDictionary(
-            input => input.Name, input => PositionOf(input, _widgets[(input.Name, input.Kind)]), StringComparer.Ordinal);
+        var stop = comms.WatchForInterrupt();
+        foreach (var setting in _outcomes.Untried(_shown))
+        {
+            outputs.Emit(new DisplayOutput(Caption(Running), CaptionId, IsUpdate: true));
+            if (stop.IsCancellationRequested || await comms.MoveAsync(id, setting, stop) is not { } result)
+                break;
+            _outcomes.Record(setting, PanelState.Of(ControlBundle.StateOf(result)!));
+        }
+
+        var status = stop.IsCancellationRequested ? "Stopped. " : "";
+        outputs.Emit(new DisplayOutput(Caption(status), CaptionId, IsUpdate: true));
+    }
+
+    private async Task MoveAsync(Request request, Dictionary<string, string> positions)
+    {
+        using var outputs = new OutputPublisher(request, executionCount: 0);
         var started = Stopwatch.GetTimestamp();
-        var moving = comms.MoveAsync(id, positions);
+        var moving = comms.MoveAsync(id, positions, comms.WatchForInterrupt());
         if (await Task.WhenAny(moving, Task.Delay(Slow)) != moving)
-            outputs.Emit(new DisplayOutput(Caption("Running… Interrupt the kernel to stop. "), CaptionId, IsUpdate: true));
+            outputs.Emit(new DisplayOutput(Caption(Running), CaptionId, IsUpdate: true));
         if (await moving is not { } result)
         {
             outputs.Emit(new DisplayOutput(Caption("Stopped. "), CaptionId, IsUpdate: true));
             return;
         }
 
-        _shown = State.Of(ControlBundle.StateOf(result)!);
+        _shown = PanelState.Of(ControlBundle.StateOf(result)!);
+        _outcomes.Record(positions, _shown);
         _box.Update(request, new() { ["children"] = Synchronize(request, Stopwatch.GetElapsedTime(started) > Slow) });
         outputs.Emit(new DisplayOutput(result, id, IsUpdate: true));
         outputs.Emit(new DisplayOutput(Caption(""), CaptionId, IsUpdate: true));
@@ -96,7 +125,18 @@ internal sealed class WidgetPanel(CommRequests comms, string id, JsonObject firs
         }
 
         var children = _shown.Inputs.Select(input => _widgets[(input.Name, input.Kind)]).Append(_reset);
+        if (_outcomes.CanShow(_shown))
+            children = children.Append(OfferTryAll(request));
         return [.. children.Select(widget => JsonValue.Create(widget.Reference))];
+    }
+
+    private Widget OfferTryAll(Request request)
+    {
+        _hasMetGoal |= _shown.Goal?.IsMet == true;
+        var text = _shown.Goal is null || _hasMetGoal ? "Try all" : "Give up and try all";
+        _tryAll ??= comms.Add(new Widget(request, "Button", new() { ["description"] = text }) { Changed = TryAllAsync });
+        _tryAll.Update(request, new() { ["description"] = text });
+        return _tryAll;
     }
 
     private Widget Create(Request request, Input input, JsonObject state)
@@ -109,18 +149,12 @@ internal sealed class WidgetPanel(CommRequests comms, string id, JsonObject firs
     private MimeBundle Caption(string status)
     {
         var values = string.Join(", ", _shown.Inputs.Select(input => $"{input.Name} = {input.Options[input.Value]}"));
-        var goal = _shown.Goal is var (text, isMet) ? $"Goal: {text} {(isMet ? "✔ Reached." : "Not yet.")}" : "";
+        var goal = _shown.Goal is var (text, isMet, success)
+            ? $"Goal: {text} {(isMet ? $"✔ Reached. {success}".TrimEnd() : "Not yet.")}"
+            : "";
         var shown = $"{status}The result below is for {values}.";
         var html = $"""<p role="status"><b>{WebUtility.HtmlEncode(goal)}</b><br>{WebUtility.HtmlEncode(shown)}</p>""";
+        html = _outcomes.ToHtml(_shown) + html;
         return MimeBundle.From([new(MimeBundle.Html, html), new(MimeBundle.PlainText, $"{goal}\n{shown}".Trim())]);
-    }
-
-    private sealed record Input(string Name, string Kind, string[] Options, int Start, int Value);
-
-    private sealed record Goal(string Text, bool IsMet);
-
-    private sealed record State(Input[] Inputs, Goal? Goal)
-    {
-        public static State Of(JsonObject state) => state.Deserialize<State>(JsonSerializerOptions.Web)!;
     }
 }

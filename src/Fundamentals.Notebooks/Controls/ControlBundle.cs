@@ -1,3 +1,4 @@
+using System.Text.Json;
 using System.Text.Json.Nodes;
 using Fundamentals.Controls;
 using Fundamentals.Notebooks.Display;
@@ -23,12 +24,18 @@ internal static class ControlBundle
         {
             ["version"] = Version,
             ["inputs"] = new JsonArray([.. panel.Inputs.Select(ToJson)]),
-            ["goal"] = panel.Verdict is var (text, isMet) ? new JsonObject { ["text"] = text, ["isMet"] = isMet && !hasFailed } : null,
+            ["goal"] = GoalOf(panel, hasFailed),
             ["hasFailed"] = hasFailed,
 
             // A VS Code renderer sees only its own form of an output.
             ["outputs"] = new JsonArray([.. outputs.Select(RichestForm)]),
         };
+        if (panel.Ending is var (label, kind, detail) && !hasFailed)
+        {
+            var name = JsonNamingPolicy.CamelCase.ConvertName(kind.ToString());
+            state["outcome"] = new JsonObject { ["label"] = label, ["kind"] = name, ["detail"] = detail };
+        }
+
         var whole = outputs is [var only] ? only : MimeBundle.From([new(MimeBundle.Html, string.Concat(outputs.Select(HtmlOf)))]);
         var description = string.Join('\n', outputs.Select(output => output.Text).Append(panel.Describe(hasFailed)));
         return whole with { Data = whole.Data.SetItem(MimeType, state).SetItem(MimeBundle.PlainText, JsonValue.Create(description)) };
@@ -48,6 +55,16 @@ internal static class ControlBundle
     /// <summary>Gets everything else.</summary>
     public static JsonObject WithoutOutputs(JsonObject state) => new(state
         .Where(field => field.Key != "outputs").Select(field => KeyValuePair.Create(field.Key, field.Value?.DeepClone())));
+
+    private static JsonObject? GoalOf(ControlPanel panel, bool hasFailed)
+    {
+        if (panel.Verdict is not var (text, isMet, success))
+            return null;
+        var goal = new JsonObject { ["text"] = text, ["isMet"] = isMet && !hasFailed };
+        if (success.Length > 0)
+            goal["success"] = success;
+        return goal;
+    }
 
     private static JsonObject ToJson(ControlInput input) => new()
     {

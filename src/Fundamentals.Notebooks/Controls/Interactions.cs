@@ -11,6 +11,9 @@ namespace Fundamentals.Notebooks.Controls;
 /// <param name="limit">How much output one call may have.</param>
 internal sealed class Interactions(OutputSize limit)
 {
+    /// <summary>A key among a move's positions, which no control can have, that leaves the result unrendered.</summary>
+    public const string OutcomeOnly = "";
+
     private readonly ConcurrentDictionary<string, Interaction> _all = new(StringComparer.Ordinal);
     private int _count;
 
@@ -21,16 +24,16 @@ internal sealed class Interactions(OutputSize limit)
             return false;
         var id = $"controls-{Interlocked.Increment(ref session._count)}";
         session._all[id] = new Interaction(show);
-        session.Run(id, new Dictionary<string, int>(StringComparer.Ordinal), bundle => sink.Emit(new DisplayOutput(bundle, id)));
+        session.Run(id, new Dictionary<string, string>(StringComparer.Ordinal), bundle => sink.Emit(new DisplayOutput(bundle, id)));
         return true;
     }
 
     /// <summary>Calls a function. Its errors become part of the result, so the controls stay usable.</summary>
     /// <param name="id">The ID of its display.</param>
-    /// <param name="positions">The position of each control, by name. Others are at their start.</param>
+    /// <param name="positions">The label that each control is at, by name. Others are at their start.</param>
     /// <param name="done">Receives the result, even if the call is interrupted.</param>
     /// <exception cref="KeyNotFoundException">The session has no such display.</exception>
-    public void Run(string id, IReadOnlyDictionary<string, int> positions, Action<MimeBundle> done)
+    public void Run(string id, IReadOnlyDictionary<string, string> positions, Action<MimeBundle> done)
     {
         var (interaction, panel, outer) = (_all[id], new ControlPanel(positions), OutputSink.Current);
         var outputs = new OutputCollector(1);
@@ -39,7 +42,7 @@ internal sealed class Interactions(OutputSize limit)
         OutputSink.Current = sink;
         try
         {
-            if (panel.Call(interaction.Show) is { } result)
+            if (panel.Call(interaction.Show) is { } result && !positions.ContainsKey(OutcomeOnly))
                 sink.Emit(new ResultOutput(ValueFormatter.Format(result)));
             hasFailed = false;
         }
@@ -77,13 +80,10 @@ internal sealed class Interactions(OutputSize limit)
         public List<ControlInput> Inputs { get; set; } = [];
 
         // The function may have failed before it declared them all.
-        public void AddUnreached(ControlPanel panel, IReadOnlyDictionary<string, int> positions)
+        public void AddUnreached(ControlPanel panel, IReadOnlyDictionary<string, string> positions)
         {
             foreach (var input in Inputs.Where(old => !panel.Inputs.Exists(input => input.Name == old.Name)))
-            {
-                var position = Math.Clamp(positions.GetValueOrDefault(input.Name, input.Start), 0, input.Options.Length - 1);
-                panel.Inputs.Add(input with { Value = position });
-            }
+                panel.Inputs.Add(input.MoveTo(positions.GetValueOrDefault(input.Name)));
         }
     }
 }

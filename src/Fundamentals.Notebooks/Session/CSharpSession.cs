@@ -137,9 +137,9 @@ public sealed partial class CSharpSession : IDisposable
 
     /// <summary>Calls the function behind a cell's controls, in turn with the cells. Returns null if it's interrupted.</summary>
     /// <param name="id">The ID of the controls' display.</param>
-    /// <param name="positions">The position of each control, by name.</param>
+    /// <param name="positions">The label that each control is at, by name.</param>
     /// <param name="interrupt">Stops it as it would a cell.</param>
-    internal async Task<MimeBundle?> MoveAsync(string id, IReadOnlyDictionary<string, int> positions, CancellationToken interrupt)
+    internal async Task<MimeBundle?> MoveAsync(string id, IReadOnlyDictionary<string, string> positions, CancellationToken interrupt)
     {
         MimeBundle? shown = null;
         var move = new CellStep(() =>

@@ -65,10 +65,10 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     }
 
     [Theory]
-    [InlineData("- 500", "- 200", "sees “frozen”", "drops")]
-    [InlineData("- 500", "- 300", "keeps “active v1000” and drops “frozen v1000”", "finds “frozen")]
+    [InlineData("start: 500", "start: 200", "sees “frozen”", "drops")]
+    [InlineData("start: 500", "start: 300", "keeps “active v1000” and drops “frozen v1000”", "finds “frozen")]
     [InlineData("\"frozen\", Version: clockMs", "\"blocked\", 1300", "“blocked v1300” in Washington DC", "can't tell")]
-    [InlineData("return WriteCard", "return Task.CompletedTask; //", "Ann waits 0 ms", "drops")]
+    [InlineData("await WriteCard", "await Task.CompletedTask; //", "Ann waits 0 ms", "drops")]
     public async Task SlowClock_Edited_SaysOnlyWhatHappened(string find, string replace, string said, string unsaid)
     {
         var text = await chapter.RunAsync(chapter.Source("slow-clock").Replace(find, replace, StringComparison.Ordinal));
@@ -104,7 +104,7 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     {
         var cells = chapter.Source("replay").Replace("ReadCard(checkout, r)", "ReadWithRepair(checkout)", StringComparison.Ordinal)
             + $"\n{chapter.Source("draw")}\n{chapter.Source("both-wait")}";
-        foreach (var name in new[] { "Replay", "BuildShop", "RunStory", "FreezeThenPay", "Summarize", "Draw" })
+        foreach (var name in new[] { "Replay", "BuildShop", "RunStory", "FreezeThenPay", "Summarize", "Classify", "Draw" })
             cells = cells.Replace(name, $"{name}Edited", StringComparison.Ordinal);
 
         var text = await chapter.RunAsync(cells);
@@ -138,6 +138,20 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
         Assert.DoesNotContain("Goal: Guarantee", strict.Text); // One run can't show that an edited read is always fresh.
         Assert.Contains("had to overlap: 2 + 2 > 3", strict.Text);
         Assert.Equal([false, false, true], [stale.IsGoalMet, lucky.IsGoalMet, strict.IsGoalMet]);
+        Assert.Equal(["harm", "lucky", "safe"], [stale.OutcomeKind, lucky.OutcomeKind, strict.OutcomeKind]);
+    }
+
+    [Theory]
+    [InlineData("Version: clockMs", 6)]
+    [InlineData("Version: (await ReadCard(app, r: 2)).Version + 1", 13)]
+    public async Task SlowClock_AtEverySetting_IsSafeOnlyWithTheSuggestedFix(string version, int safeCount)
+    {
+        Assert.Contains($"`{version}`", chapter.Source("slow-clock-why"));
+        await chapter.RunAsync(chapter.Source("slow-clock").Replace("Version: clockMs", version, StringComparison.Ordinal));
+
+        var slider = (await chapter.MoveAsync()).Inputs[0];
+        foreach (var (index, label) in slider.Options.Index())
+            Assert.Equal(index < safeCount ? "safe" : "harm", (await chapter.MoveAsync((slider.Name, label))).OutcomeKind);
     }
 
     public sealed class Chapter() : ReaderSession("03-pacelc.ipynb")

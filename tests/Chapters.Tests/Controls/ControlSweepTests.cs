@@ -41,7 +41,7 @@ public sealed class ControlSweepTests
     private static async Task SweepAsync(Cell cell, ShownControls start)
     {
         Assert.False(start.HasFailed, $"{cell.Id}: {start.Text}");
-        Assert.True(start.IsGoalMet == false, $"{cell.Id} needs a goal that isn't met at the start.");
+        Assert.False(start.IsGoalMet == true, $"{cell.Id} meets its goal at the start.");
         var texts = new HashSet<string>(StringComparer.Ordinal);
         foreach (var positions in Settings(start.Inputs))
         {
@@ -51,27 +51,32 @@ public sealed class ControlSweepTests
         }
 
         Assert.True(texts.Count > 1, $"{cell.Id} shows the same whatever its controls say.");
+
+        // A function that keeps state from one move to the next would show something else by now.
+        Assert.Equal(start.Text, (await start.MoveAsync([])).Text);
+        if (start.IsGoalMet is null)
+            return;
         var solution = cell.Metadata["goal"] as JsonObject;
         Assert.True(solution is not null, $$"""{{cell.Id}} needs metadata such as "goal": { "Load": "50 requests/s" }.""");
         var solved = await start.SetAsync(solution.Select(value => (value.Key, $"{value.Value}")));
         Assert.True(solved.IsGoalMet, $"{cell.Id} doesn't reach its goal: {solved.Text}");
-
-        // A function that keeps state from one move to the next would show something else by now.
-        Assert.Equal(start.Text, (await start.MoveAsync([])).Text);
     }
 
-    private static IEnumerable<IEnumerable<KeyValuePair<string, int>>> Settings(IReadOnlyList<ShownControls.Input> inputs)
+    private static KeyValuePair<string, string> At(ShownControls.Input input, int position) =>
+        new(input.Name, input.Options[position]);
+
+    private static IEnumerable<IEnumerable<KeyValuePair<string, string>>> Settings(IReadOnlyList<ShownControls.Input> inputs)
     {
         var random = new RandomStream(seed: 1, "controls");
         foreach (var input in inputs)
         {
             foreach (var end in new[] { 0, input.Options.Length - 1 }.Where(end => end != input.Start))
-                yield return [new(input.Name, end)];
+                yield return [At(input, end)];
         }
 
-        yield return inputs.Select(input => KeyValuePair.Create(input.Name, 0));
-        yield return inputs.Select(input => KeyValuePair.Create(input.Name, input.Options.Length - 1));
+        yield return inputs.Select(input => At(input, 0));
+        yield return inputs.Select(input => At(input, input.Options.Length - 1));
         for (var i = 0; i < Combinations; i++)
-            yield return [.. inputs.Select(input => KeyValuePair.Create(input.Name, random.Next(input.Options.Length)))];
+            yield return [.. inputs.Select(input => At(input, random.Next(input.Options.Length)))];
     }
 }

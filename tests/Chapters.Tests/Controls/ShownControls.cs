@@ -17,13 +17,15 @@ internal sealed class ShownControls(CSharpSession session, string id, MimeBundle
     /// <summary>Gets null if there is no goal.</summary>
     public bool? IsGoalMet => _state.Goal?.IsMet;
 
+    public string? OutcomeKind => _state.Outcome?.Kind;
+
     public string Text => bundle.Text!;
 
     public static IEnumerable<ShownControls> In(CSharpSession session, IEnumerable<CellOutput> outputs) =>
         outputs.OfType<DisplayOutput>().Where(output => ControlBundle.StateOf(output.Data) is not null)
             .Select(output => new ShownControls(session, output.DisplayId!, output.Data));
 
-    public async Task<ShownControls> MoveAsync(IEnumerable<KeyValuePair<string, int>> positions)
+    public async Task<ShownControls> MoveAsync(IEnumerable<KeyValuePair<string, string>> positions)
     {
         using var interrupt = new CancellationTokenSource(Patience.Limit);
         var moved = await session.MoveAsync(id, positions.ToDictionary(), interrupt.Token);
@@ -31,27 +33,25 @@ internal sealed class ShownControls(CSharpSession session, string id, MimeBundle
         return new ShownControls(session, id, moved);
     }
 
-    /// <summary>Sets controls one after another by their labels, since one may change another's options.</summary>
+    /// <summary>Sets controls by their labels, and fails the test if one has no such label.</summary>
     public async Task<ShownControls> SetAsync(IEnumerable<(string Name, string Label)> values)
     {
-        var (shown, pending) = (this, new Dictionary<string, int>(StringComparer.Ordinal));
-        foreach (var (name, label) in values)
+        var positions = values.ToDictionary(StringComparer.Ordinal);
+        var shown = await MoveAsync(positions);
+        foreach (var (name, label) in positions)
         {
-            if (PositionOf(name, label, shown) < 0)
-                shown = await MoveAsync(pending);
-            pending[name] = PositionOf(name, label, shown);
-            Assert.True(pending[name] >= 0, $"No control '{name}' has the value '{label}'. {shown.Text.Split('\n')[^1]}");
+            var isSet = shown.Inputs.Any(input => input.Name == name && input.Options[input.Value] == label);
+            Assert.True(isSet, $"No control '{name}' has the value '{label}'. {shown.Text.Split('\n')[^1]}");
         }
 
-        return await MoveAsync(pending);
+        return shown;
     }
-
-    private static int PositionOf(string name, string label, ShownControls shown) =>
-        Array.IndexOf(shown.Inputs.FirstOrDefault(input => input.Name == name)?.Options ?? [], label);
 
     internal sealed record Input(string Name, string[] Options, int Start, int Value);
 
     internal sealed record Verdict(bool IsMet);
 
-    internal sealed record State(Input[] Inputs, Verdict? Goal, bool HasFailed);
+    internal sealed record Ending(string Kind);
+
+    internal sealed record State(Input[] Inputs, Verdict? Goal, Ending? Outcome, bool HasFailed);
 }

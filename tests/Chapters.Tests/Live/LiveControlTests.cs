@@ -13,7 +13,8 @@ public sealed class LiveControlTests(LiveEngine engine)
         Interact(ui =>
         {
             var share = Share(ui.Slider("People", 0, 4, start: 1));
-            ui.Goal("Make it six.", share == 6);
+            ui.Goal("Make it six.", share == 6, success: "Halves.");
+            ui.Outcome(share < 6 ? "hungry" : "fed", share < 6 ? OutcomeKind.Harm : OutcomeKind.Safe);
             return $"{share} each";
         });
         """;
@@ -28,14 +29,22 @@ public sealed class LiveControlTests(LiveEngine engine)
         await slider.PressAsync("ArrowRight");
         await Expect(panel.Locator(".value")).ToHaveTextAsync("6 each");
         await Expect(panel.Locator(".verdict")).ToContainTextAsync("Reached");
+        await Expect(panel.Locator(".success")).ToBeVisibleAsync();
+        await Expect(panel.Locator(".announcement")).ToHaveTextAsync("6 each Outcome: fed. Goal met. Halves.");
+        await panel.Locator(".setting[aria-current]").PressAsync("ArrowRight");
+        await Expect(panel.Locator(".caption")).ToHaveTextAsync(["?", "✔ fed", "✘ hungry", "?"]);
         await slider.PressAsync("Home");
         await Expect(panel.Locator(".error")).ToContainTextAsync("DivideByZeroException");
 
-        await rule.Locator(".cm-content").FillAsync(Rule.Replace("12", "30", StringComparison.Ordinal));
+        await rule.Locator(".cm-content").FillAsync("int Share(int n) => 30 / n;");
+        await Expect(panel.Locator(".progress")).ToHaveTextAsync("0 of 5 tried");
         await slider.FillAsync("3");
         await Expect(panel.Locator(".value")).ToHaveTextAsync("10 each");
         await Expect(panel.Locator(".verdict")).ToHaveTextAsync("Not yet");
         await panel.GetByRole(AriaRole.Button, new() { Name = "Reset" }).ClickAsync();
+        await Expect(panel.Locator(".value")).ToHaveTextAsync("30 each");
+        await panel.GetByRole(AriaRole.Button, new() { Name = "Try all" }).ClickAsync();
+        await Expect(panel.Locator(".caption")).ToHaveTextAsync(["! error", "✔ fed"]);
         await Expect(panel.Locator(".value")).ToHaveTextAsync("30 each");
         Assert.Empty(open.Problems);
     }

@@ -135,6 +135,13 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
         await outputs.GetByRole(AriaRole.Button, new() { Name = "Reset" }).ClickAsync();
         await outputs.GetByText("10 euros").WaitForAsync();
         await outputs.GetByRole(AriaRole.Checkbox, new() { Checked = false }).WaitForAsync();
+
+        await page.RunAndWaitForResponseAsync(
+            () => page.Keyboard.PressAsync("Control+s"),
+            response => response.Request.Method == "PUT" && response.Url.Contains("controls.ipynb", StringComparison.Ordinal));
+        await page.ReloadAsync();
+        await outputs.GetByText("Run this cell again").WaitForAsync();
+        Assert.Equal(0, await outputs.GetByRole(AriaRole.Slider).CountAsync());
     }
 
     public void Dispose() => _folder.Dispose();

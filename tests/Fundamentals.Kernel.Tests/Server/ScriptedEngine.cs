@@ -26,7 +26,7 @@ internal sealed class ScriptedEngine(Func<string, bool, string> readLine) : ICel
         return new CellResult(error);
     }
 
-    public Task<MimeBundle?> MoveAsync(string id, IReadOnlyDictionary<string, int> positions, CancellationToken interrupt) =>
+    public Task<MimeBundle?> MoveAsync(string id, IReadOnlyDictionary<string, string> positions, CancellationToken interrupt) =>
         throw new NotSupportedException();
 
     public (Completeness Answer, string Indent) CheckCompleteness(string code) => code switch

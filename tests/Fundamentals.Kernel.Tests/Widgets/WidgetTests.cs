@@ -34,6 +34,26 @@ public sealed class WidgetTests(RunningKernel kernel) : IClassFixture<RunningKer
         Assert.Equal(0, (int)state.Content["data"]!["state"]!["index"]!);
     }
 
+    [Fact]
+    public void TryAll_Clicked_FillsTheStillMap()
+    {
+        var (_, shown) = _client.Run("""
+            Interact(ui =>
+            {
+                var n = ui.Slider("N", 1, 2, start: 2);
+                ui.Outcome($"<{n}{ui.Slider("W", 1, n, start: 1)}", OutcomeKind.Safe);
+                return n;
+            });
+            """);
+        var tryAll = shown.Single(message =>
+            message.Type == "comm_open" && $"{message.Content["data"]!["state"]!["description"]}" == "Try all");
+
+        var filled = _client.Published(Send(tryAll.Text("comm_id")!, """{"method":"custom","content":{"event":"click"}}"""));
+
+        var caption = filled.Last(message => message.Type == "update_display_data").Content["data"]!;
+        Assert.Matches("✔ &lt;11.*out of range.*✔ &lt;21.*✔ &lt;22", $"{caption["text/html"]}");
+    }
+
     private static string CommOf(List<WireMessage> messages, string model) => messages
         .Single(message => message.Type == "comm_open" && $"{message.Content["data"]!["state"]!["_model_name"]}" == model)
         .Text("comm_id")!;

@@ -28,19 +28,63 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
         Assert.Equal(
             "0.15 1000 Monday\nControls: Wait = 0.15 s, Count = 1,000, Day = Monday, On = off. Goal: Turn it on. Not reached yet.",
             shown.Data.Text);
-        var moved = await MoveAsync(shown, ("Wait", 4), ("Day", 1), ("On", 1));
+        var moved = await MoveAsync(shown, ("Wait", "0.3 s"), ("Day", "Friday"), ("On", "on"));
         Assert.StartsWith("0.3 1000 Friday\n", moved.Text, StringComparison.Ordinal);
         Assert.True((bool)StateOf(moved)["goal"]!["isMet"]!);
     }
 
-    [Fact]
-    public async Task Move_RangeDependsOnAnotherControl_StaysWithinIt()
+    [Theory]
+    [InlineData("""ui.Slider("B", a, 10, start: 5)""", "5", "5")]
+    [InlineData("""ui.Slider("B", 0, a * 1000, start: 0, step: 500, unit: "ms")""", "2,500 ms", "1000")]
+    [InlineData("""ui.Slider("B", 1, a, start: 2)""", "2", "1")]
+    [InlineData("""ui.Slider("B", Enumerable.Range(0, a + 1), start: 3)""", "3", "1")]
+    [InlineData("""ui.Choice("B", new[] { "x", "y", "z" }[..a], start: "z")""", "y", "x")]
+    public async Task Move_RangeDependsOnAnotherControl_KeepsTheNearestValue(string control, string label, string value)
     {
-        var shown = await ShowAsync("""Interact(ui => ui.Slider("R", 1, ui.Slider("N", 1, 5, start: 5), start: 1));""");
+        var shown = await ShowAsync($$"""Interact(ui => { var a = ui.Slider("A", 0, 5, start: 3); return {{control}}; });""");
 
-        var moved = await MoveAsync(shown, ("N", 1), ("R", 4));
+        var moved = await MoveAsync(shown, ("A", "1"), ("B", label));
 
-        Assert.Equal("2\nControls: N = 2, R = 2.", moved.Text);
+        Assert.Equal(value, moved.Text!.Split('\n')[0]);
+    }
+
+    [Theory]
+    [InlineData("0.0, 1.0, start: 0.2", 11, "0 0.1 0.2")]
+    [InlineData("0f, 0.05f, start: 0f", 51, "0 0.001 0.002")]
+    [InlineData("0.0, 20.0, start: 0.0", 21, "0 1 2")]
+    [InlineData("1, 5000, start: 200", 51, "1 100 200")]
+    [InlineData("0, 1000, start: 0", 1001, "0 1 2")]
+    [InlineData("1, 3, start: 4", 3, "1 2 3")]
+    [InlineData("0.5, 0.5, start: 2", 1, "0.5")]
+    public async Task Slider_WithoutAStep_HasRoundStopsInItsRange(string arguments, int count, string first)
+    {
+        var options = OptionsOf((await ShowAsync($"""Interact(ui => ui.Slider("X", {arguments}));""")).Data, 0).ToList();
+
+        Assert.Equal((count, first), (options.Count, string.Join(' ', options.Take(3))));
+    }
+
+    [Fact]
+    public async Task Move_OptionsThatPrintTheSame_CanEachBeChosen()
+    {
+        var shown = await ShowAsync("""int[][] lists = [[1], [2]]; Interact(ui => ui.Choice("X", lists, lists[0])[0]);""");
+
+        var moved = await MoveAsync(shown, ("X", OptionsOf(shown.Data, 0).Last()));
+
+        Assert.StartsWith("2\n", moved.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
+    public async Task Move_ForTheOutcomeOnly_NamesItUnlessTheRunFails()
+    {
+        var shown = await ShowAsync("""
+            Interact(ui => { ui.Outcome("stale", OutcomeKind.Harm, "2 ms"); return 6 / ui.Slider("A", 0, 3, start: 1); });
+            """);
+
+        var state = StateOf(await MoveAsync(shown, (Interactions.OutcomeOnly, "")));
+
+        Assert.Equal("""{"label":"stale","kind":"harm","detail":"2 ms"}""", state["outcome"]!.ToJsonString());
+        Assert.Empty(ControlBundle.OutputsOf(state));
+        Assert.Null(StateOf(await MoveAsync(shown, ("A", "0")))["outcome"]);
     }
 
     [Fact]
@@ -48,7 +92,7 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
     {
         var shown = await ShowAsync("""Interact(ui => { ui.Goal("Win.", true); return 6 / ui.Slider("A", 0, 3, start: 1); });""");
 
-        var failed = await MoveAsync(shown, ("A", 0));
+        var failed = await MoveAsync(shown, ("A", "0"));
 
         Assert.False((bool)StateOf(failed)["goal"]!["isMet"]!);
         Assert.EndsWith("Not reached yet.", failed.Text, StringComparison.Ordinal);
@@ -59,11 +103,11 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
     {
         var shown = await ShowAsync("""Interact(ui => 6 / ui.Slider("A", 0, 3, start: 1) + ui.Slider("B", 0, 3, start: 0));""");
 
-        var failed = await MoveAsync(shown, ("A", 0), ("B", 2));
+        var failed = await MoveAsync(shown, ("A", "0"), ("B", "2"));
 
         Assert.True((bool)StateOf(failed)["hasFailed"]!);
         Assert.Matches(@"^DivideByZeroException.*\nControls: A = 0, B = 2\.$", failed.Text);
-        Assert.StartsWith("5\n", (await MoveAsync(shown, ("A", 2), ("B", 2))).Text, StringComparison.Ordinal);
+        Assert.StartsWith("5\n", (await MoveAsync(shown, ("A", "2"), ("B", "2"))).Text, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -81,7 +125,7 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
             });
             """);
 
-        Assert.Null(await shared.Session.MoveAsync(shown.DisplayId!, new Dictionary<string, int> { ["Spin"] = 1 }, interrupt.Token));
+        Assert.Null(await shared.Session.MoveAsync(shown.DisplayId!, new Dictionary<string, string> { ["Spin"] = "on" }, interrupt.Token));
         Assert.StartsWith("done\n", (await MoveAsync(shown)).Text, StringComparison.Ordinal);
     }
 
@@ -107,10 +151,11 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
     }
 
     [Theory]
-    [InlineData("""ui => ui.Slider("X", 1, 3, start: 4)""", "its range is 1 to 3")]
+    [InlineData("""ui => ui.Slider("X", 3, 1, start: 2)""", "its range is 3 to 1")]
+    [InlineData("""ui => { while (true) ui.Outcome("fine", OutcomeKind.Safe); }""", "already 'fine'")]
     [InlineData("""ui => ui.Slider("X", 0, 1, start: double.NaN)""", "its range is 0 to 1")]
     [InlineData("""ui => ui.Slider("X", 1, 3, start: 1, step: 0)""", "positive step")]
-    [InlineData("""ui => ui.Slider("X", int.MinValue, int.MaxValue, start: 1)""", "at most 1000")]
+    [InlineData("""ui => ui.Slider("X", int.MinValue, int.MaxValue, start: 1, step: 1)""", "at most 1000")]
     [InlineData("""ui => ui.Slider("X", Enumerable.InfiniteSequence(0, 1), start: 1)""", "1 to 1000 values")]
     [InlineData("""ui => ui.Choice("X", ["a", "b"], start: "c")""", "one of: a, b")]
     [InlineData("""ui => ui.Toggle("X") | ui.Toggle("X")""", "declared twice")]
@@ -135,7 +180,7 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
         return Assert.IsType<DisplayOutput>(Assert.Single(outputs));
     }
 
-    private async Task<MimeBundle> MoveAsync(DisplayOutput shown, params (string Name, int Position)[] positions) =>
+    private async Task<MimeBundle> MoveAsync(DisplayOutput shown, params (string Name, string Label)[] positions) =>
         (await shared.Session.MoveAsync(shown.DisplayId!, positions.ToDictionary(StringComparer.Ordinal), Token))!;
 
     public sealed class SharedSession : IDisposable

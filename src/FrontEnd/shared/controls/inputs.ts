@@ -36,6 +36,7 @@ function slider({ name }: ControlInput, onMove: OnMove): Row {
     update({ options, value }) {
       range.max = `${options.length - 1}`;
       range.valueAsNumber = value;
+      range.ariaDisabled = options.length === 1 ? "true" : null;
       range.ariaValueText = readout.textContent = options[value]!;
     },
   };

@@ -1,9 +1,12 @@
 // <control-panel>: the controls of a cell's `Interact`, above its outputs, which are the element's children.
 import { button, element } from "../../dom";
+import { Fit } from "./fit";
 import { createRow, keyOf, type Row } from "./inputs";
+import { describe, OutcomeMap } from "./map";
 import { Moves } from "./moves";
+import { rememberView, titleOf } from "./result";
 import { type ControlState, type Positions, readState } from "./state";
-import { STYLES } from "./styles";
+import { OUTPUT_STYLES, STYLES } from "./styles";
 
 /** What runs the functions: the book's engine, or the editor's. */
 export interface ControlHost {
@@ -20,23 +23,31 @@ const PATIENCE_MS = 700;
 const OWN_KEYS = /^(Arrow\w+|Home|End| |Enter)$/;
 const STATIC = "These controls need C#, which this copy of the book can't run. The README says how to serve the book.";
 
-const styles = new CSSStyleSheet();
+const [styles, outputStyles] = [new CSSStyleSheet(), new CSSStyleSheet()];
 styles.replaceSync(STYLES);
+outputStyles.replaceSync(OUTPUT_STYLES);
+document.adoptedStyleSheets = [...document.adoptedStyleSheets, outputStyles];
 
 export class ControlPanel extends HTMLElement {
   static #host: ControlHost | undefined;
   readonly #fields = element("fieldset", { ariaLabel: "Controls" });
   readonly #goal = element("p", { className: "goal" });
-  readonly #verdict = element("span", { className: "verdict", role: "status" });
+  readonly #verdict = element("span", { className: "verdict" });
+  readonly #announcement = element("p", { className: "announcement", role: "status" });
   readonly #reset = button("Reset", () => void this.#moves!.reset(), { ariaLabel: "Reset the controls" });
   readonly #stop = button("Stop", () => ControlPanel.#host!.stop(this));
   readonly #static = element("p", { className: "static" }, STATIC);
   readonly #notice = element("p", { className: "notice", role: "status" });
-  readonly #picture = element("div", { className: "picture" }, this.#notice, element("slot"));
+  readonly #result = element("slot");
+  readonly #picture = element("div", { className: "picture" }, this.#notice, this.#result);
   #rows = new Map<string, Row>();
   #moves: Moves | undefined;
   #timer: number | undefined;
-  #heldWidth = 0;
+  #map: OutcomeMap | undefined;
+  #fit: Fit | undefined;
+  #hasMetGoal = false;
+  /** What a screen reader has yet to hear about. */
+  #news: "result" | "map" | undefined;
 
   static connect(host: ControlHost): void {
     ControlPanel.#host = host;
@@ -46,9 +57,12 @@ export class ControlPanel extends HTMLElement {
   connectedCallback(): void {
     const state = this.#moves ? undefined : readState(this.dataset.state ?? "");
     if (!state) return;
-    this.#moves = new Moves(state, (read) => this.#call(read), () => this.#render());
-    const inputs = element("div", { className: "inputs" },
-      this.#fields, element("div", { className: "footer" }, this.#goal, this.#verdict, this.#reset), this.#static);
+    const inputs = element("div", { className: "inputs" });
+    this.#moves = new Moves(state, (read, showsOutputs) => this.#call(read, showsOutputs), () => this.#render());
+    this.#map = new OutcomeMap(this.#moves);
+    this.#fit = new Fit(this, inputs, this.#result);
+    const footer = element("div", { className: "footer" }, this.#goal, this.#verdict, this.#fit.button, this.#reset);
+    inputs.append(this.#fields, footer, this.#static, this.#announcement);
     inputs.part.add("inputs");
     this.#picture.part.add("picture");
     const shadow = this.attachShadow({ mode: "open" });
@@ -65,19 +79,25 @@ export class ControlPanel extends HTMLElement {
   take(fresh: HTMLElement): boolean {
     const state = fresh.localName === this.localName && readState(fresh.dataset.state ?? "");
     if (!state || !this.#moves) return false;
-    void this.#show(fresh);
-    this.#picture.style.minHeight = "";
+    void this.#show(fresh, true);
     void this.#moves.restart(state);
     return true;
   }
 
-  async #call(read: () => Positions): Promise<ControlState> {
+  /** Empties the outcome map. Call it when the code behind the panel has been edited. */
+  forget(): void {
+    this.#moves?.forget();
+  }
+
+  async #call(read: () => Positions, showsOutputs: boolean): Promise<ControlState> {
     this.#timer = window.setTimeout(() => this.#notice.replaceChildren("Running…", this.#stop), PATIENCE_MS);
     try {
       const fresh = await ControlPanel.#host!.move(this, read);
+      this.#news = showsOutputs ? "result" : "map";
+      if (!showsOutputs) return readState(fresh.dataset.state!)!;
       // Otherwise there would be a frame without a picture.
       await Promise.allSettled([...fresh.querySelectorAll("img")].map(({ src }) => element("img", { src }).decode()));
-      await this.#show(fresh);
+      await this.#show(fresh, false);
       return readState(fresh.dataset.state!)!;
     } finally {
       clearTimeout(this.#timer);
@@ -86,38 +106,56 @@ export class ControlPanel extends HTMLElement {
     }
   }
 
-  async #show(fresh: HTMLElement): Promise<void> {
-    // The area only grows, so that the text below doesn't jump while the reader drags.
-    const { offsetWidth, offsetHeight } = this.#picture;
-    const isResized = this.#heldWidth !== 0 && this.#heldWidth !== offsetWidth;
-    this.#picture.style.minHeight = isResized ? "" : `${offsetHeight}px`;
-    this.#heldWidth = offsetWidth;
+  async #show(fresh: HTMLElement, isNewCode: boolean): Promise<void> {
+    const restoreView = rememberView(this);
     for (const chart of this.querySelectorAll(".chart")) chart.dispatchEvent(new Event("discard"));
     this.replaceChildren(...fresh.childNodes);
     await ControlPanel.#host?.adopt(this);
+    this.#fit!.update(isNewCode);
+    restoreView();
     this.dispatchEvent(new Event("controlresult", { bubbles: true }));
   }
 
   #render(): void {
     if (!this.#moves) return;
-    const { inputs, shown, isCurrent, isRunning, problem } = this.#moves;
+    const { inputs, isCurrent, isRunning, problem } = this.#moves;
     const canMove = ControlPanel.#host?.canMove(this) ?? false;
+    this.#renderGoal(this.#moves);
     this.#renderRows(this.#moves);
     this.#fields.disabled = this.#reset.hidden = !canMove;
     this.#static.hidden = ControlPanel.#host !== undefined;
     this.#reset.ariaDisabled = `${inputs.every(({ value, start }) => value === start)}`;
-    // A failed call has no goal of its own, but the reader's task hasn't changed.
-    if (shown.goal) this.#goal.replaceChildren(element("b", {}, "Goal."), ` ${shown.goal.text}`);
-    else if (!shown.hasFailed) this.#goal.replaceChildren();
-    const isMet = isCurrent && shown.goal?.isMet === true;
-    const verdict = !this.#goal.firstChild ? "" : isMet ? "✔ Reached" : "Not yet";
-    if (this.#verdict.textContent !== verdict) this.#verdict.textContent = verdict;
-    this.#verdict.classList.toggle("met", isMet);
     this.#picture.classList.toggle("outdated", !isCurrent);
     this.ariaBusy = isCurrent ? null : "true";
     if (isRunning) return;
     const waiting = problem === undefined ? "Release to update." : `${problem} This result is for earlier values.`;
-    this.#notice.replaceChildren(...isCurrent ? [] : [waiting]);
+    this.#notice.textContent = isCurrent ? problem ?? "" : waiting;
+    if (this.#moves.isSettled) this.#announce(this.#moves.shown);
+  }
+
+  #renderGoal({ shown: { goal, hasFailed }, isCurrent }: Moves): void {
+    const isMet = isCurrent && goal?.isMet === true;
+    this.#hasMetGoal ||= isMet;
+    if (goal) {
+      // Both sentences take up room all the time, so that the picture doesn't jump.
+      this.#goal.replaceChildren(
+        element("span", { className: "task" }, element("b", {}, "Goal."), ` ${goal.text}`),
+        element("span", { className: "success" }, goal.success ?? ""));
+    } else if (!hasFailed) {
+      // A failed call has no goal of its own, but the reader's task hasn't changed.
+      this.#goal.replaceChildren();
+    }
+    this.#goal.classList.toggle("found", isMet && Boolean(goal.success));
+    this.#verdict.textContent = !this.#goal.firstChild ? "" : isMet ? "✔ Reached" : "Not yet";
+    this.#verdict.classList.toggle("met", isMet);
+  }
+
+  #announce({ outcome, goal }: ControlState): void {
+    if (!this.#news) return;
+    const sentences = this.#news === "map" ? [`Outcomes: ${this.#map!.summary}.`]
+      : [titleOf(this), outcome && `Outcome: ${describe(outcome)}.`, goal?.isMet && `Goal met. ${goal.success ?? ""}`];
+    this.#announcement.textContent = sentences.filter(Boolean).join(" ");
+    this.#news = undefined;
   }
 
   #renderRows(moves: Moves): void {
@@ -128,10 +166,13 @@ export class ControlPanel extends HTMLElement {
     }));
     // Moving a row would end a drag and lose the focus, so those that stay are left alone.
     const roots = [...this.#rows.values()].map(({ root }) => root);
+    const hasMap = moves.outcomes.isWanted && roots.length > 0;
+    if (hasMap) roots.push(this.#map!.root);
     for (const old of [...this.#fields.children]) if (!roots.includes(old as HTMLElement)) old.remove();
     roots.forEach((root, index) => {
       if (this.#fields.children[index] !== root) this.#fields.insertBefore(root, this.#fields.children[index] ?? null);
     });
+    if (hasMap) this.#map!.render(this.#goal.hasChildNodes() && !this.#hasMetGoal);
   }
 }
 

@@ -11,18 +11,27 @@ export interface ControlInput {
   value: number;
 }
 
+export type OutcomeKind = "safe" | "lucky" | "refused" | "harm";
+
 export interface ControlState {
   version: 1;
   inputs: ControlInput[];
-  goal: { text: string; isMet: boolean } | null;
+  goal: { text: string; isMet: boolean; success?: string } | null;
+  outcome?: { label: string; kind: OutcomeKind; detail: string };
   /** The function threw, and the error is among its outputs. */
   hasFailed: boolean;
   /** Each output's forms, by MIME type. A page of the book has them as HTML instead. */
   outputs?: Record<string, unknown>[];
 }
 
-/** An index into each input's options, by its name. */
-export type Positions = Record<string, number>;
+/** The label that each input is at, by its name. An index would mean another value once a range has changed. */
+export type Positions = Record<string, string>;
+
+/** Added to positions, this spares the engine from rendering the result. See Interactions.cs. */
+export const OUTCOME_ONLY: Positions = { "": "" };
+
+export const positionsOf = (inputs: ControlInput[]): Positions =>
+  Object.fromEntries(inputs.map(({ name, options, value }) => [name, options[value]!]));
 
 /** Returns undefined for another version, or for something that only looks like a state. */
 export function readState(json: string): ControlState | undefined {

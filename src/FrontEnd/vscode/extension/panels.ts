@@ -2,7 +2,7 @@
 import * as vscode from "vscode";
 import { CONTROLS_MIME_TYPE } from "../../shared/controls/state";
 import { hash } from "../../shared/hash";
-import type { ControlRequest, ControlResponse, PanelKey } from "../contract";
+import type { CodeEdited, ControlRequest, ControlResponse, PanelKey } from "../contract";
 import { codeCells, keyOf } from "./cells";
 import type { Runner } from "./runner";
 
@@ -12,7 +12,15 @@ const NO_RUN = "The cell couldn't run.";
 /** @param runnerOf Returns undefined unless the notebook has our kernel selected. */
 export function answerPanels(runnerOf: (notebook: vscode.NotebookDocument) => Runner | undefined): vscode.Disposable {
   const channel = vscode.notebooks.createRendererMessaging("fundamentals.chart");
-  return channel.onDidReceiveMessage(async ({ editor, message }) => {
+  const edits = vscode.workspace.onDidChangeNotebookDocument(({ notebook, cellChanges }) => {
+    const cells = codeCells(notebook);
+    const first = cells.findIndex((each) => cellChanges.some(({ cell, document }) => document && cell === each));
+    if (first < 0) return;
+    const message: CodeEdited = { type: "edited", cells: cells.slice(first).map(keyOf) };
+    const editors = vscode.window.visibleNotebookEditors.filter((editor) => editor.notebook === notebook);
+    for (const editor of editors) void channel.postMessage(message, editor);
+  });
+  const requests = channel.onDidReceiveMessage(async ({ editor, message }) => {
     const [request, runner] = [message as ControlRequest, runnerOf(editor.notebook)];
     if (request.type === "stop") return runner?.interrupt();
     const { id } = request;
@@ -32,6 +40,7 @@ export function answerPanels(runnerOf: (notebook: vscode.NotebookDocument) => Ru
       send({ id, type: "failed", message: (error as Error).message });
     }
   });
+  return vscode.Disposable.from(edits, requests);
 }
 
 function findPanel(notebook: vscode.NotebookDocument, wanted: string): PanelKey | undefined {

@@ -5,7 +5,7 @@ import { ControlPanel } from "../../shared/controls/panel";
 import { type ControlState, type Positions, readState } from "../../shared/controls/state";
 import "../../shared/diagram/main";
 import { hash } from "../../shared/hash";
-import type { ControlRequest, ControlResponse, PanelKey } from "../contract";
+import type { CodeEdited, ControlRequest, ControlResponse, PanelKey } from "../contract";
 
 type RenderChart = (json: string) => HTMLElement;
 
@@ -17,7 +17,8 @@ export class Panels {
   #lastId = 0;
 
   constructor(private readonly context: RendererContext<unknown>, private readonly renderChart: RenderChart) {
-    context.onDidReceiveMessage?.((response: ControlResponse) => this.#listeners.get(response.id)?.(response));
+    context.onDidReceiveMessage?.((message: ControlResponse | CodeEdited) =>
+      message.type === "edited" ? this.#forget(message.cells) : this.#listeners.get(message.id)?.(message));
     ControlPanel.connect({
       canMove: () => context.postMessage !== undefined,
       move: (panel, read) => this.#move(panel, read),
@@ -35,6 +36,10 @@ export class Panels {
     this.#identify(panel, key, hash(item.text()));
     place.replaceChildren(panel);
     if (!old?.take(fresh)) await window.drawCharts!(panel);
+  }
+
+  #forget(cells: string[]): void {
+    for (const [key, panel] of this.#byKey) if (cells.includes((JSON.parse(key) as PanelKey)[0])) panel.forget();
   }
 
   #identify(panel: ControlPanel, key: PanelKey | undefined, hash: string): void {

@@ -1,0 +1,70 @@
+// Shrinks a panel's pictures until they can be seen together with their controls.
+import { button } from "../../dom";
+
+const MAX_HEIGHT = 600;
+/** Any smaller, and labels can't be read. */
+const MIN_PERCENT = 60;
+/** In a narrower panel, pictures have their own layout and their own button to enlarge them. */
+const MIN_WIDTH = 640;
+
+export class Fit {
+  readonly button = button("Enlarge", () => this.#toggle(), { hidden: true });
+  /** It only falls from move to move, so that a picture's axes hold still. */
+  #percent = 100;
+  #width = 0;
+  #isEnlarged = false;
+  /** Opening a description or stepping through a diagram adds text, which is no reason to shrink the picture. */
+  #isInUse = false;
+
+  constructor(
+    private readonly panel: HTMLElement,
+    private readonly inputs: HTMLElement,
+    private readonly result: HTMLElement,
+  ) {
+    const sizes = new ResizeObserver(() => requestAnimationFrame(() => this.#apply()));
+    for (const part of [inputs, result]) sizes.observe(part);
+    result.addEventListener("click", () => { this.#isInUse = true; });
+  }
+
+  /** Call it after the result has been replaced. */
+  update(isNewCode: boolean): void {
+    this.#isInUse = false;
+    if (isNewCode) this.#width = 0;
+    this.#apply();
+  }
+
+  #toggle(): void {
+    this.#isEnlarged = !this.#isEnlarged;
+    this.button.textContent = this.#isEnlarged ? "Fit" : "Enlarge";
+    this.update(true);
+  }
+
+  #apply(): void {
+    const [width, area] = [this.panel.offsetWidth, this.result.parentElement!.style];
+    if (width !== this.#width) [this.#width, this.#percent, area.minHeight] = [width, 100, ""];
+    else if (this.#isInUse) return;
+    // The presenter view sizes pictures itself.
+    const hasRoom = width >= MIN_WIDTH && getComputedStyle(this.panel).getPropertyValue("--own-fit") === "";
+    const shrinks = hasRoom && !this.#isEnlarged && this.panel.querySelector("diagram-view, .chart") !== null;
+    const room = (): number => shrinks ? MAX_HEIGHT - this.inputs.offsetHeight - 8 : Infinity;
+    this.result.classList.toggle("flowing", shrinks && this.panel.childElementCount > 1);
+    for (;; this.#percent -= 2) {
+      this.#scale();
+      this.button.hidden = !hasRoom || (this.#percent >= 90 && !this.#isEnlarged);
+      if (this.#percent <= MIN_PERCENT || this.result.offsetHeight <= room()) break;
+    }
+    // The area only grows, so that the text below doesn't jump while the reader drags.
+    area.minHeight = `${Math.min(room(), Math.max(parseFloat(area.minHeight) || 0, this.result.offsetHeight))}px`;
+  }
+
+  #scale(): void {
+    const scale = this.#percent / 100;
+    this.result.style.setProperty("--shrink", `${scale}`);
+    // Plotly finds the point under the pointer through a transform, but not through a zoom.
+    for (const plot of this.panel.querySelectorAll<HTMLElement>(".frame > .plot")) {
+      const margin = (scale - 1) * plot.offsetHeight / 2;
+      plot.style.transform = scale < 1 ? `scale(${scale})` : "";
+      plot.style.marginBlock = scale < 1 ? `${margin}px` : "";
+    }
+  }
+}

@@ -1,0 +1,31 @@
+// Reads a panel's outputs: what to announce, and how the reader was looking at them.
+
+const MAX_TITLE = 200;
+
+/** A picture's title, or else the beginning of the text. */
+export function titleOf(panel: Element): string {
+  const picture = panel.querySelector("img[alt], .plot[aria-label]");
+  const text = panel.querySelector<HTMLElement>(".error")?.innerText
+    ?? (picture?.getAttribute("alt") ?? picture?.ariaLabel)?.split("\n")[0]
+    ?? [...panel.children].map((output) => (output as HTMLElement).innerText).join(" ");
+  return text.replace(/\s+/g, " ").trim().slice(0, MAX_TITLE);
+}
+
+const picturesOf = (panel: Element): ParentNode[] =>
+  [...panel.querySelectorAll("diagram-view, .chart")].map((picture) => picture.shadowRoot ?? picture);
+
+/** Notes what is enlarged, scrolled and unfolded, and returns a function that does the same to the next outputs. */
+export function rememberView(panel: Element): () => void {
+  const open = [...panel.querySelectorAll("details")].map((details) => details.open);
+  const scrolls = picturesOf(panel).map((picture) => picture.querySelector(".enlarged, .full-size > .frame")
+    && [...picture.querySelectorAll(".frame")].map(({ scrollLeft }) => scrollLeft));
+  return () => {
+    panel.querySelectorAll("details").forEach((details, index) => { details.open ||= open[index] ?? false; });
+    picturesOf(panel).forEach((picture, index) => {
+      const lefts = scrolls[index];
+      if (!lefts) return;
+      picture.querySelector<HTMLElement>("button.zoom, .chart-size")?.click();
+      picture.querySelectorAll(".frame").forEach((frame, part) => { frame.scrollLeft = lefts[part] ?? 0; });
+    });
+  };
+}
