@@ -104,7 +104,7 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     {
         var cells = chapter.Source("replay").Replace("ReadCard(checkout, r)", "ReadWithRepair(checkout)", StringComparison.Ordinal)
             + $"\n{chapter.Source("draw")}\n{chapter.Source("both-wait")}";
-        foreach (var name in new[] { "Replay", "BuildShop", "RunStory", "FreezeThenPay", "Summarize", "Classify", "Draw" })
+        foreach (var name in "Replay BuildShop RunStory FreezeThenPay Summarize FormatWaits Classify Draw".Split(' '))
             cells = cells.Replace(name, $"{name}Edited", StringComparison.Ordinal);
 
         var text = await chapter.RunAsync(cells);

@@ -2,6 +2,8 @@
 import { button } from "../../dom";
 
 const MAX_HEIGHT = 600;
+/** Between the inputs and the result, with a pixel for rounding. */
+const GAP = 7;
 /** Any smaller, and labels can't be read. */
 const MIN_PERCENT = 60;
 /** In a narrower panel, pictures have their own layout and their own button to enlarge them. */
@@ -11,7 +13,8 @@ export class Fit {
   readonly button = button("Enlarge", () => this.#toggle(), { hidden: true });
   /** It only falls from move to move, so that a picture's axes hold still. */
   #percent = 100;
-  #width = 0;
+  /** The size of the inputs that the percentage was found for. */
+  #size = "";
   #isEnlarged = false;
   /** Opening a description or stepping through a diagram adds text, which is no reason to shrink the picture. */
   #isInUse = false;
@@ -29,7 +32,7 @@ export class Fit {
   /** Call it after the result has been replaced. */
   update(isNewCode: boolean): void {
     this.#isInUse = false;
-    if (isNewCode) this.#width = 0;
+    if (isNewCode) this.#size = "";
     this.#apply();
   }
 
@@ -41,18 +44,20 @@ export class Fit {
 
   #apply(): void {
     const [width, area] = [this.panel.offsetWidth, this.result.parentElement!.style];
-    if (width !== this.#width) [this.#width, this.#percent, area.minHeight] = [width, 100, ""];
+    const size = (): string => `${width} ${this.inputs.offsetHeight}`;
+    if (size() !== this.#size) [this.#percent, area.minHeight] = [100, ""];
     else if (this.#isInUse) return;
     // The presenter view sizes pictures itself.
     const hasRoom = width >= MIN_WIDTH && getComputedStyle(this.panel).getPropertyValue("--own-fit") === "";
     const shrinks = hasRoom && !this.#isEnlarged && this.panel.querySelector("diagram-view, .chart") !== null;
-    const room = (): number => shrinks ? MAX_HEIGHT - this.inputs.offsetHeight - 8 : Infinity;
+    const room = (): number => shrinks ? MAX_HEIGHT - this.inputs.offsetHeight - GAP : Infinity;
     this.result.classList.toggle("flowing", shrinks && this.panel.childElementCount > 1);
     for (;; this.#percent -= 2) {
       this.#scale();
       this.button.hidden = !hasRoom || (this.#percent >= 90 && !this.#isEnlarged);
       if (this.#percent <= MIN_PERCENT || this.result.offsetHeight <= room()) break;
     }
+    this.#size = size();
     // The area only grows, so that the text below doesn't jump while the reader drags.
     area.minHeight = `${Math.min(room(), Math.max(parseFloat(area.minHeight) || 0, this.result.offsetHeight))}px`;
   }

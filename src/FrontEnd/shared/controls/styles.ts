@@ -31,6 +31,9 @@ button.setting { position: relative; min-width: 0; min-height: 0; margin: 0 1px;
 button.setting { background: var(--fill, none); }
 button.setting:enabled:hover { border: 2px solid var(--quiet); }
 .grid button.setting[aria-current] { border: 3px solid var(--text); }
+/* An outline would cut through a label that several cells share. */
+.strip .grid { --row: 3em; }
+.strip .grid button.setting[aria-current] { border-width: 5px 0; }
 .setting:focus-visible { outline-offset: 0; }
 .starred::after { content: "★"; position: absolute; top: -1px; right: 1px; line-height: 1; color: var(--task); }
 .caption { position: relative; display: grid; place-content: center; margin: 0 1px; overflow: hidden; pointer-events: none; }
@@ -95,7 +98,7 @@ button[aria-disabled=true] { color: var(--quiet); border-color: var(--line); cur
 slot { display: flow-root; }
 .flowing { display: flex; flex-wrap: wrap; align-items: start; column-gap: 8px; }
 .flowing::slotted(*) { max-width: 100%; }
-.flowing::slotted(:is(.chart, pre)) { width: 100%; }
+.flowing::slotted(:is(.chart, pre, :first-child:nth-last-child(odd))) { width: 100%; }
 ::slotted(:last-child) { margin-bottom: 0 !important; }
 .notice { position: absolute; z-index: 3; top: 0.6em; left: 50%; translate: -50%; width: max-content; max-width: 94%; }
 .notice { margin: 0; font-family: var(--sans); color: var(--text); }
@@ -103,6 +106,12 @@ slot { display: flow-root; }
 .notice button { margin-left: 0.7em; }
 .picture:has(.notice:not(:empty)) { min-height: 4em; }
 .static { margin: 0.3em 0 0; color: var(--quiet); }
+/* Without a goal, the buttons don't need a row. */
+@container (width >= 52em) {
+  fieldset:has(+ .footer .goal:empty) { display: inline-grid; width: calc(100% - 6em); vertical-align: middle; }
+  .footer:has(.goal:empty) { display: inline-grid; width: 6em; gap: 2px; padding-left: 0.5em; vertical-align: middle; }
+  .goal:empty, .verdict:empty { display: none; }
+}
 @container (width < 480px) {
   fieldset { grid-template-columns: auto minmax(0, 1fr); }
   .readout { grid-area: 1 / 2; text-align: right; }

@@ -1,0 +1,66 @@
+using System.Text.Json.Nodes;
+using Chapters.Tests.Pages.ChapterShape;
+using Microsoft.Playwright;
+using static Chapters.Tests.Pages.ChapterShape.SampleChapter;
+using static Fundamentals.Tests.Shared.NotebookText;
+using static Microsoft.Playwright.Assertions;
+
+namespace Chapters.Tests.Pages;
+
+/// <summary>The panel's layout. LiveControlTests has the real engine.</summary>
+[Collection(SampleBook.Collection)]
+public sealed class ControlPanelTests(SampleBook book)
+{
+    // Every move gives a new copy of the picture.
+    private const string ConnectHost = """
+        () => customElements.get("control-panel").connect({
+          canMove: () => true,
+          adopt: async () => {},
+          async move(panel, read) {
+            const [fresh, state] = [panel.cloneNode(true), JSON.parse(panel.dataset.state)];
+            state.inputs[0].value = state.inputs[0].options.indexOf(read().Load);
+            fresh.dataset.state = JSON.stringify(state);
+            return fresh;
+          },
+        })
+        """;
+
+    [Fact]
+    public async Task TallPicture_FitsWithItsControls_AndOnceEnlargedStaysSo()
+    {
+        var state = JsonNode.Parse("""
+            { "version": 1, "goal": { "text": "Break it.", "isMet": false }, "hasFailed": false,
+              "outcome": { "label": "<i>fine", "kind": "safe", "detail": "" },
+              "outputs": [{ "image/svg+xml": "<svg xmlns='http://www.w3.org/2000/svg' width='840' height='650'></svg>",
+                            "text/plain": "Tall" }],
+              "inputs": [{ "name": "Load", "kind": "slider", "options": ["1", "2", "3"], "start": 0, "value": 0 }] }
+            """)!;
+        var cell = Cell("load", "Interact(Draw);", Output("application/vnd.fundamentals.controls+json", state));
+        var open = await book.OpenAsync(await book.PublishAsync("tall", Of(Markdown("# Load\n\nA sample."), cell)));
+        var panel = open.Page.Locator("control-panel");
+        var enlarge = panel.GetByRole(AriaRole.Button, new() { Name = "Enlarge" });
+        await Expect(panel.GetByRole(AriaRole.Slider)).ToBeEnabledAsync();
+        await open.Page.EvaluateAsync(ConnectHost);
+
+        await open.UntilAsync("() => Math.abs(document.querySelector('control-panel').offsetHeight - 590) <= 10");
+        await Expect(panel.Locator(".try-all")).ToHaveTextAsync("Give up and try all");
+        await Expect(panel.Locator(".caption.safe")).ToHaveTextAsync("✔ <i>fine");
+        await enlarge.ClickAsync();
+        await TryAsync(2);
+        Assert.True((await panel.BoundingBoxAsync())!.Height > 650);
+
+        await open.ResizeAsync(390, 800);
+        await enlarge.ClickAsync();
+        var frame = panel.Locator(".enlarged .stacked .frame");
+        await frame.EvaluateAsync("frame => { frame.scrollLeft = 150; }");
+        await TryAsync(3);
+        await Expect(frame).ToHaveJSPropertyAsync("scrollLeft", 150);
+        Assert.Empty(open.Problems);
+
+        async Task TryAsync(int load)
+        {
+            await panel.GetByRole(AriaRole.Button, new() { Name = $"Load = {load}: not tried" }).ClickAsync();
+            await Expect(panel.Locator(".progress")).ToHaveTextAsync($"{load} of 3 tried");
+        }
+    }
+}
