@@ -19,6 +19,7 @@ public sealed class Releases : IAsyncDisposable
         ["4e19bcd"] = "25 December 2026",
         ["a566b0b"] = "26 December 2026",
         ["edb48dde"] = "28 December 2026",
+        ["ebbf8e6a"] = "29 December 2026",
     };
 
     private readonly Dictionary<string, Lazy<Release>> _releases =

@@ -58,7 +58,7 @@ capture_workspace() {
 capture_help() {
     mkdir help
     for verb in $(cli --help | sed -n '/^Commands:/,$ s/^  \([a-z-]*\).*/\1/p'); do
-        cli "$verb" --help >"help/$verb.txt"
+        (cd "$checkout" && cli "$verb" --help) >"help/$verb.txt"
     done
 }
 
@@ -68,7 +68,7 @@ capture_front_page() {
     tar -c -C "$work/book" index.html assets/{book.css,book.js,page.js,settings.js} | tar -x -C book
 }
 
-for library in Fundamentals Fundamentals.{Core,Checkers,Protocols,Charts,Integrations,Exercises,Labs,Notebooks}; do
+for library in Fundamentals Fundamentals.{Core,Checkers,Protocols,Charts,Controls,Integrations,Exercises,Labs,Notebooks}; do
     [ -d "$checkout/src/$library" ] || continue # Older releases have fewer libraries.
     cp "$checkout/artifacts/obj/$library/Release/ref/$library.dll" api/
 done
