@@ -54,6 +54,25 @@ public sealed class BuildSettingsTests : IAsyncLifetime
         Assert.Equal(expectedExitCode, exitCode);
     }
 
+    [Theory]
+    [InlineData(Course, "App.csproj")]
+    [InlineData(Course, "App.slnx")]
+    [InlineData(Shop, "App.csproj")]
+    [InlineData(Shop, "App.slnx")]
+    public async Task Restore_BesideAFeedThatRefuses_UsesTheOtherSource(string settings, string target)
+    {
+        var refusing = $"""<add key="work" value="{Address}/private/index.json" allowInsecureConnections="true" />""";
+        _folder.Write("nuget.config", _folder.Read("nuget.config").Replace("</packageSources>", $"{refusing}</packageSources>"));
+        _folder.Write("App.slnx", """<Solution><Project Path="App.csproj" /></Solution>""");
+        File.Copy(Path.Combine(Repository.Own!.Root, "Directory.Solution.props"), _folder["Directory.Solution.props"]);
+
+        // NuGet waits for every source only when none has the exact version.
+        var (exitCode, output) = await RestoreAsync(settings, target, MissingVersion);
+
+        Assert.True(exitCode == 0, output);
+        Assert.DoesNotContain("NU1801", output, StringComparison.Ordinal);
+    }
+
     public async ValueTask InitializeAsync()
     {
         _auditSource.Run(AnswerAsync);
@@ -92,6 +111,12 @@ public sealed class BuildSettingsTests : IAsyncLifetime
 
     private Task AnswerAsync(HttpContext context)
     {
+        if (context.Request.Path.StartsWithSegments("/private", StringComparison.Ordinal))
+        {
+            context.Response.StatusCode = StatusCodes.Status401Unauthorized;
+            return Task.CompletedTask;
+        }
+
         Interlocked.Increment(ref _auditRequests);
         var body = context.Request.Path.Value switch
         {

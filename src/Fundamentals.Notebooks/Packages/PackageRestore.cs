@@ -58,9 +58,13 @@ internal sealed partial class PackageRestore(string workingDirectory, PackageCac
             var project = Path.Combine(folder.FullName, "packages.csproj");
             await File.WriteAllTextAsync(project, Project(packages, sources), cancellationToken);
             var errors = await RunToolAsync(project, [], cancellationToken);
-            // Without a network, what was restored before can still be had.
-            if (errors.Any(error => error.Contains("NU1301", StringComparison.Ordinal)))
-                errors = await RunToolAsync(project, ["--source", CacheSource], cancellationToken) is { Count: 0 } ? [] : errors;
+            // If a source fails, the packages may still be in the cache or in another source.
+            foreach (var fallback in (string[][])[["--source", CacheSource], ["--ignore-failed-sources"]])
+            {
+                if (errors.Any(error => error.Contains("NU1301", StringComparison.Ordinal)))
+                    errors = await RunToolAsync(project, fallback, cancellationToken) is { Count: 0 } ? [] : errors;
+            }
+
             if (errors.Count > 0)
                 throw new PackageException(string.Join('\n', errors.Distinct(StringComparer.Ordinal)));
             var assets = await File.ReadAllTextAsync(Path.Combine(folder.FullName, "obj", "project.assets.json"), cancellationToken);

@@ -6,6 +6,9 @@
     <ImplicitUsings>enable</ImplicitUsings>
     <!-- Restoring shouldn't wait for the advisory server. Remove this line if you turn the shop into a real service. -->
     <NuGetAudit>false</NuGetAudit>
+    <!-- An employer's feed that is down or refuses the user mustn't stop a restore that doesn't need it. -->
+    <RestoreIgnoreFailedSources>true</RestoreIgnoreFailedSources>
+    <NoWarn>$(NoWarn);NU1801</NoWarn>
     <!-- Ignore any package list in the folders above, such as the course's own. -->
     <ImportDirectoryPackagesProps>false</ImportDirectoryPackagesProps>
   </PropertyGroup>
