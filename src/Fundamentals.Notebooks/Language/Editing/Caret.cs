@@ -17,6 +17,8 @@ internal sealed class Caret
     /// <summary>Gets the position in <see cref="Root"/>.</summary>
     public int Position { get; }
 
+    public Submission Submission => _submission;
+
     public SemanticModel Model => _submission.Model;
 
     public SyntaxNode Root => _submission.Tree.GetRoot();

@@ -71,6 +71,19 @@ internal sealed class CellEditor(SessionReferences references, CSharpCompilation
     public HoverHelp? Hover(IReadOnlyList<string> above, string code, int position) =>
         CaretAt(above, code, position) is { } caret ? SymbolFinder.Hover(caret) : null;
 
+    /// <summary>Finds where the name at a position is declared: in a cell, or else in a folder of library sources.</summary>
+    public Definition? Define(IReadOnlyList<string> above, string code, int position, string? sources)
+    {
+        if (CaretAt(above, code, position) is not { } caret || SymbolFinder.NameAt(caret) is not var (_, symbol))
+            return null;
+        if (symbol.Locations is not [{ SourceTree: { } tree, SourceSpan.Start: var start }, ..])
+            return Directory.Exists(sources) ? LibrarySources.Find(symbol, sources) : null;
+        if (caret.Submission.Find(tree) is not { Origin.Part: { Path: CellName } part } owner)
+            return null;
+        var place = SourceText.From(part.Code).Lines.GetLinePosition(owner.ToWritten(start));
+        return new Definition(_above.CountBefore(tree, above.Count), File: null, place.Line, place.Character);
+    }
+
     /// <summary>Describes the innermost call around a position.</summary>
     public SignatureHelp? Signatures(IReadOnlyList<string> above, string code, int position)
     {

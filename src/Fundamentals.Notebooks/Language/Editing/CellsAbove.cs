@@ -1,4 +1,5 @@
 using Fundamentals.Notebooks.Session;
+using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp;
 
 namespace Fundamentals.Notebooks.Language.Editing;
@@ -37,6 +38,9 @@ internal sealed class CellsAbove(SessionReferences references, CSharpCompilation
             isDone = CompileNext(cells);
         return After(cells.Count);
     }
+
+    /// <summary>Counts how many of the first <paramref name="count"/> cached cells come before a tree.</summary>
+    public int CountBefore(SyntaxTree tree, int count) => _cells.Take(count).Count(cell => cell.Last.Find(tree) is null);
 
     private Submission After(int count) => count == 0 ? _preamble : _cells[count - 1].Last;
 

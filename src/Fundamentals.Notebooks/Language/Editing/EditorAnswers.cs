@@ -32,3 +32,10 @@ internal sealed record HoverHelp(int From, int To, SymbolHelp Symbol);
 
 /// <summary>The overloads of the call whose arguments start at <paramref name="From"/>, best match first.</summary>
 internal sealed record SignatureHelp(int From, IReadOnlyList<SymbolHelp> Overloads);
+
+/// <summary>Where a name is declared. Everything counts from 0.</summary>
+/// <param name="Cell">The index among the code cells, or null for a library's name.</param>
+/// <param name="File">The full path of the library's source file, or null for a cell's name.</param>
+/// <param name="Line">The name's line.</param>
+/// <param name="Column">The name's first column.</param>
+internal sealed record Definition(int? Cell, string? File, int Line, int Column);

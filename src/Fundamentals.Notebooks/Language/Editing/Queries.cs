@@ -24,6 +24,8 @@ internal static class Queries
                 editor.Value.Complete(Above(), Code(), Position())!, json.Suggestions),
             "hover" => JsonSerializer.Serialize(
                 editor.Value.Hover(Above(), Code(), Position())!, json.HoverHelp),
+            "define" => JsonSerializer.Serialize(
+                editor.Value.Define(Above(), Code(), Position(), query.GetProperty("sources").GetString())!, json.Definition),
             "signatures" => JsonSerializer.Serialize(
                 editor.Value.Signatures(Above(), Code(), Position())!, json.SignatureHelp),
             _ => throw new ArgumentException($"The engine has no query named {name}.", nameof(name)),
@@ -40,6 +42,7 @@ internal static class Queries
 [JsonSerializable(typeof(CellAnalysis))]
 [JsonSerializable(typeof(IReadOnlyList<EditorDiagnostic>))]
 [JsonSerializable(typeof(Suggestions))]
+[JsonSerializable(typeof(Definition))]
 [JsonSerializable(typeof(HoverHelp))]
 [JsonSerializable(typeof(SignatureHelp))]
 internal sealed partial class ContractJson : JsonSerializerContext;

@@ -101,6 +101,9 @@ internal sealed class Submission
         return previous._scopeOfNext;
     }
 
+    /// <summary>Finds the submission that has a tree, among this one and those before it.</summary>
+    public Submission? Find(SyntaxTree tree) => Tree == tree ? this : _previous?.Find(tree);
+
     /// <summary>Maps a position in the written code to the compiled code, or to null if it was replaced.</summary>
     public int? ToCompiled(int position) =>
         Origin.Steps.Aggregate((int?)position, (place, edits) => place is null ? null : edits.Forward(place.Value));

@@ -11,13 +11,18 @@ internal static class SymbolFinder
     /// <summary>Describes the name at the caret, or returns null if there is none or it is unknown.</summary>
     public static HoverHelp? Hover(Caret caret)
     {
-        if ((caret.WordAt(caret.Position) ?? caret.WordAt(caret.Position - 1)) is not { } word
-            || SymbolOf(caret.Model, word) is not { } symbol
-            || symbol is ITypeSymbol { TypeKind: TypeKind.Error or TypeKind.Submission })
+        if (NameAt(caret) is not var (word, symbol))
             return null;
         var from = caret.ToCell(word.SpanStart);
         return new HoverHelp(from, from + word.Span.Length, SymbolText.Describe(symbol));
     }
+
+    /// <summary>Finds the name at the caret and what it refers to.</summary>
+    public static (SyntaxToken Word, ISymbol Symbol)? NameAt(Caret caret) =>
+        (caret.WordAt(caret.Position) ?? caret.WordAt(caret.Position - 1)) is { } word
+        && SymbolOf(caret.Model, word) is { } symbol and not ITypeSymbol { TypeKind: TypeKind.Error or TypeKind.Submission }
+            ? (word, symbol)
+            : null;
 
     /// <summary>Binds an expression, and returns the symbol that it names and the type of its value.</summary>
     public static (ISymbol? Symbol, ITypeSymbol? Type) Bind(SemanticModel model, ExpressionSyntax expression)
