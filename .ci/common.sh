@@ -73,13 +73,24 @@ install_packages() {
         abort "Could not install: ${packages[*]}"
 }
 
-# Debian doesn't package code-server. Set FUNDAMENTALS_CODE_SERVER to use one that you already have.
+# Takes a version of its makers' npm package, which needs its own Node.js and runs without compiling anything.
+# Set FUNDAMENTALS_CODE_SERVER to use one that you already have.
 install_code_server() {
     [ -z "${FUNDAMENTALS_CODE_SERVER:-}" ] || return
-    micromamba create --quiet --yes --prefix "$scratch/code-server" --override-channels --channel conda-forge code-server=4 ||
-        abort "Could not install code-server. Install micromamba, or set FUNDAMENTALS_CODE_SERVER to its path."
-    export FUNDAMENTALS_CODE_SERVER=$scratch/code-server/bin/code-server
+    local prefix=$scratch/code-server
+    local npm_install=(env "PATH=$prefix/bin:$PATH" npm install --silent --omit=dev --ignore-scripts --no-audit)
+    if ! {
+        install_from_conda_forge "$prefix" "nodejs=$(npm view "code-server@$1" engines.node)" &&
+            "${npm_install[@]}" --global --prefix "$prefix" "code-server@$1" &&
+            (cd "$prefix/lib/node_modules/code-server/lib/vscode" && "${npm_install[@]}" && cd extensions && "${npm_install[@]}")
+    }; then
+        abort "Could not install code-server. Install micromamba and npm, or set FUNDAMENTALS_CODE_SERVER to its path."
+    fi
+    export FUNDAMENTALS_CODE_SERVER=$prefix/bin/code-server
 }
+
+# Takes a folder and packages.
+install_from_conda_forge() { micromamba create --quiet --yes --override-channels --channel conda-forge --prefix "$@"; }
 
 check_scripts() {
     shellcheck .ci/* .devcontainer/*.sh benchmarks/{install,serve,shop,tests}/*.sh \

@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
-# Runs once for each new container or Codespaces prebuild. The kernel comes first, because no notebook runs without it.
+# Runs once for each new container or Codespaces prebuild. The course comes first, because the editor needs its extension.
 set -euo pipefail
 cd "$(dirname "$0")/.."
-bash .devcontainer/install-kernel.sh
+bash .devcontainer/update-content.sh
 
 # Each lab says which server it lacks, so the container is still useful if this fails.
 servers=(default-jre-headless etcd-server libmemcached-dev libzookeeper-java memcached nats-server postgresql redis-server)

@@ -59,6 +59,14 @@ jobs:
       - uses: actions/setup-dotnet@v5
         with:
           dotnet-version: 10.0.x
+      - if: runner.os == 'Linux'
+        run: sudo snap install code --classic
+      - if: runner.os == 'macOS'
+        run: brew install --cask visual-studio-code
+      - if: runner.os == 'Windows'
+        run: |
+          choco install vscode --yes --no-progress
+          Add-Content $env:GITHUB_PATH "$env:ProgramFiles\Microsoft VS Code\bin"
       - run: .ci/smoke
         shell: bash
         working-directory: Zoë O'Brien

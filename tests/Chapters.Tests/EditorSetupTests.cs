@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Fundamentals.Cli.Editor;
 
 namespace Chapters.Tests;
 
@@ -11,7 +10,7 @@ public sealed class EditorSetupTests
     [Fact]
     public void Extensions_InTheContainer_AreOursWithJupyterAsAFallback() => Assert.Subset(
         Container["extensions"]!.AsArray().GetValues<string>().ToHashSet(),
-        new HashSet<string> { $"${{containerWorkspaceFolder}}/my-course/{ExtensionPackage.Name}", "ms-toolsai.jupyter" });
+        new HashSet<string> { $"/home/{NewContainer.Configuration["remoteUser"]}/course.vsix", "ms-toolsai.jupyter" });
 
     [Fact]
     public void Settings_InTheContainerCloneAndWorkspace_OpenNotebooksInTheBuiltInEditor()
@@ -38,7 +37,7 @@ public sealed class EditorSetupTests
 
         using var folder = new TemporaryFolder();
         var script = folder.Write(".devcontainer/on-create.sh", Read(".devcontainer/on-create.sh"));
-        folder.Write(".devcontainer/install-kernel.sh", "");
+        folder.Write(".devcontainer/update-content.sh", "");
         var aptGet = folder.Write("bin/apt-get", $"#!/bin/sh\necho \"apt-get $*\"\n[ \"$1\" != {failing} ]\n");
         var sudo = folder.Write("bin/sudo", "#!/bin/sh\nexec \"$@\"\n");
         File.SetUnixFileMode(aptGet, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);

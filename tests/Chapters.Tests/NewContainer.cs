@@ -84,6 +84,7 @@ public sealed class NewContainer : IDisposable
 
         CopyNuGetConfiguration();
         await EndWellAsync("sh", ["-c", (string)Configuration["onCreateCommand"]!]);
+        Assert.True(_folder.Has("home/course.vsix"), "The editor may look for the extension as soon as the container exists.");
         await EndWellAsync("sh", ["-c", (string)Configuration["updateContentCommand"]!]);
     }
 

@@ -42,6 +42,21 @@ public sealed class WorkspaceTests
     }
 
     [Fact]
+    public void Notebook_NamesItsOriginalAndTheExtension_AndOnlySimulationsAreRepeatable()
+    {
+        var originals = CourseOutline.Of([.. Files.Select(file => new WorkspaceFile(file.Key, file.Value))]).Notebooks;
+
+        Assert.All(originals.Select(original => Notebook(original.Path)), notebook =>
+        {
+            Assert.Equal(notebook.Path, (string?)notebook.Metadata["course"]!["original"]);
+            Assert.Contains(ExtensionPackage.Name, notebook.Cells[0].Source);
+        });
+        Assert.Equal(
+            ["extras/plot-your-own-experiment.ipynb", .. Book.Labs.Select(lab => lab.Data)],
+            originals.Where(original => !original.IsRepeatable).Select(original => original.Path));
+    }
+
+    [Fact]
     public void Outline_ListsTheWholeCourse_WithHelpForEveryExercise()
     {
         var course = CourseOutline.Of([.. Files.Select(file => new WorkspaceFile(file.Key, file.Value))]);

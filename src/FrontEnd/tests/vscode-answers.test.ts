@@ -3,7 +3,8 @@ import { mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "n
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { ANSWERS_FILE, readAnswers, saveAnswer, UnreadableAnswers } from "../vscode/extension/answers";
+import { ANSWERS_FILE, moveAnswers, readAnswers, saveAnswer, UnreadableAnswers } from "../vscode/extension/answers";
+import { readSample } from "./work-storage";
 
 function newFolder(context: TestContext): string {
   const folder = mkdtempSync(join(tmpdir(), "answers-"));
@@ -31,6 +32,20 @@ test("a version 1 file opens, also with a byte order mark, and keeps the fields 
   saveAnswer(join(folder, "a.ipynb"), "run", { guess: "4" });
 
   assert.deepEqual(readAnswers(join(folder, "a.ipynb")), { run: { guess: "4", note: "x" } });
+});
+
+test("the answers of release ebbf8e6a open whole, and follow their notebook to a new name and folder", (context) => {
+  const folder = newFolder(context);
+  const sample = readSample("ebbf8e6a.answers");
+  writeFileSync(join(folder, ANSWERS_FILE), sample);
+  const [first, renamed, moved] = [join(folder, "00-start-here.ipynb"), join(folder, "mine.ipynb"), join(newFolder(context), "a.ipynb")];
+  saveAnswer(moved, "of-a-deleted-notebook", { guess: "no" });
+
+  moveAnswers(first, renamed);
+  moveAnswers(renamed, moved);
+
+  assert.deepEqual({ version: 1, notebooks: { "00-start-here.ipynb": readAnswers(moved) } }, JSON.parse(sample));
+  assert.deepEqual([readAnswers(first), readAnswers(renamed)], [{}, {}]);
 });
 
 for (const [text, problem] of [

@@ -1,14 +1,29 @@
 // What the tool, the extension and its renderers tell each other. They ship in one package, so nothing has a version.
-import type { PredictionAnswer } from "../contract";
+import type { CaretContext, PredictionAnswer, Queries } from "../contract";
 import type { ControlState, Positions } from "../shared/controls/state";
+
+// These two forms of an output are saved in notebooks, so they do have one. EditorPictures.cs says why they exist.
+/** A Plotly figure. */
+export const CHART_MIME_TYPE = "application/vnd.fundamentals.chart.v1+json";
+/** An SVG as `base64`, and its `alt` text. */
+export const DIAGRAM_MIME_TYPE = "application/vnd.fundamentals.diagram.v1+json";
 
 /** The contents of course.json, which CourseOutline.cs writes. */
 export interface Course {
   outline: Entry[];
   /** An exercise's hints and solution as HTML, by the start of its check, such as `Chapter00.CatchUp.Check(`. */
   help: Record<string, string>;
-  /** The published code, by the notebook's first line, which a renamed copy still has. */
-  notebooks: Record<string, PublishedCell[]>;
+  notebooks: Original[];
+}
+
+/** A notebook as it was published. The extension has the whole file in its folder "originals". */
+export interface Original {
+  /** Relative to the workspace. */
+  path: string;
+  firstLine: string;
+  /** Its cells change nothing outside a simulation. */
+  isRepeatable: boolean;
+  cells: PublishedCell[];
 }
 
 /** A row of the course view. */
@@ -33,6 +48,16 @@ export interface PublishedCell {
 export interface Programs {
   dotnet: string;
   tool: string;
+  /** The tool's project file, or null if the tool is installed instead of cloned. */
+  project: string | null;
+}
+
+export interface EditorQueries extends Queries {
+  /** `sources` is a folder with the libraries' code, and `cell` an index among the code cells. */
+  define: {
+    input: CaretContext & { sources: string | null };
+    output: { cell: number | null; file: string | null; line: number; column: number } | null;
+  };
 }
 
 /** A Markdown cell's renderer to the extension. `key` is the cell's ID. */

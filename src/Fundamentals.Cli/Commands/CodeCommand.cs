@@ -39,10 +39,9 @@ internal static class CodeCommand
             return ExitCodes.Success;
         }
 
-        Console.WriteLine("Installing the extension ...");
-        await editor.RunAsync(workspace, ["--install-extension", ExtensionPackage.Name, "--force"], cancellationToken);
-        await editor.RunAsync(workspace, [".", FirstChapter], cancellationToken);
-        Console.WriteLine("Opened chapter 00. If VS Code asks, trust the folder, or nothing can run.");
+        await editor.InstallAsync(workspace, cancellationToken);
+        await editor.OpenAsync(workspace, FirstChapter, cancellationToken);
+        Console.WriteLine("Opened chapter 00. When you run its first cell, VS Code may ask you to trust the folder.");
         return ExitCodes.Success;
     }
 }

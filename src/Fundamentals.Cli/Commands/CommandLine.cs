@@ -8,12 +8,27 @@ namespace Fundamentals.Cli.Commands;
 /// <summary>How the program is called.</summary>
 internal static class CommandLine
 {
-    /// <summary>What to type before a verb: the installed tool's name, or the command for the root of a checkout.</summary>
-    public static readonly string Prefix =
-        Repository.Packaged is null ? "dotnet run --project src/Fundamentals.Cli -c Release --" : "fundamentals";
-
     // After Ctrl-C: to end other processes, and to remove what was half done.
     private static readonly TimeSpan TimeToEnd = TimeSpan.FromSeconds(20);
+
+    /// <summary>Gets what to type before a verb in the current folder.</summary>
+    public static string Prefix
+    {
+        get
+        {
+            if (Repository.Own is not { IsCheckout: true } clone)
+                return "fundamentals";
+            var project = DisplayPath.Of(Path.Combine(clone.Root, "src", "Fundamentals.Cli"), Environment.CurrentDirectory);
+            return $"dotnet run --project {Quote(project)} -c Release --";
+        }
+    }
+
+    /// <summary>Writes a path as an argument that bash, PowerShell and cmd.exe all read the same way.</summary>
+    public static string Quote(string path)
+    {
+        path = path.Replace(Path.DirectorySeparatorChar, '/');
+        return path.All(letter => char.IsLetterOrDigit(letter) || "/._-:".Contains(letter)) ? path : $"\"{path}\"";
+    }
 
     /// <summary>Makes all that can be asked for.</summary>
     public static RootCommand Create() => new("""

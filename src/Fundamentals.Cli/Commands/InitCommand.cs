@@ -105,7 +105,7 @@ internal static class InitCommand
 
     private static void ExplainNextSteps(string target) => Console.WriteLine($"""
 
-        To open it in VS Code: {CommandLine.Prefix} code "{target}"
+        To open it in VS Code: {CommandLine.Prefix} code {CommandLine.Quote(target)}
         For JupyterLab, install the kernel first, and then open 00-start-here.ipynb: {CommandLine.Prefix} install
         """);
 }

@@ -49,7 +49,7 @@ internal sealed class KernelOptions
     {
         var options = string.Empty;
         if (arguments.GetValue(_prefix) is { } folder)
-            options += $" --prefix {folder}";
+            options += $" --prefix {CommandLine.Quote(folder)}";
         if (arguments.GetValue(_name) is { } other && other != KernelSpec.DefaultName)
             options += $" --name {other}";
         return $"{CommandLine.Prefix} {verb}{options}";

@@ -12,11 +12,11 @@ namespace Fundamentals.Cli.Editor;
 /// <summary>What the extension knows about the course. See <c>Course</c> in FrontEnd/vscode/contract.ts.</summary>
 /// <param name="Outline">The groups of the course view.</param>
 /// <param name="Help">Each exercise's hints and solution as HTML, by the start of its check.</param>
-/// <param name="Notebooks">Each notebook's published code, by the notebook's first line.</param>
+/// <param name="Notebooks">The notebooks as they were published.</param>
 internal sealed record CourseOutline(
     IReadOnlyList<CourseOutline.Entry> Outline,
     IReadOnlyDictionary<string, string> Help,
-    IReadOnlyDictionary<string, CourseOutline.PublishedCell[]> Notebooks)
+    IReadOnlyList<CourseOutline.Original> Notebooks)
 {
     /// <summary>Reads it from a workspace's files, whose links already point within the workspace.</summary>
     public static CourseOutline Of(IReadOnlyList<WorkspaceFile> files)
@@ -36,7 +36,7 @@ internal sealed record CourseOutline(
                 Group("Your own simulations", In("extras").Select(EntryOf)),
             ],
             In("").Concat(In("challenges")).SelectMany(chapter => HelpIn(chapter, notebooks)).DistinctBy(help => help.Check).ToDictionary(),
-            notebooks.Values.DistinctBy(FirstLine).ToDictionary(FirstLine, CodeOf));
+            [.. notebooks.Values.Select(OriginalOf)]);
 
         IEnumerable<NotebookDocument> In(string folder) =>
             notebooks.Where(notebook => FolderOf(notebook.Key) == folder).Select(notebook => notebook.Value);
@@ -68,6 +68,13 @@ internal sealed record CourseOutline(
 
     private static IEnumerable<string> Headings(string markdown) =>
         MarkdownHtml.Parse(markdown).OfType<HeadingBlock>().Select(heading => MarkdownHtml.PlainText(heading.Inline));
+
+    private static Original OriginalOf(NotebookDocument notebook)
+    {
+        var cells = CodeOf(notebook);
+        var loadsPackages = cells.Any(cell => cell.Code.Contains("#r \"nuget:", StringComparison.Ordinal));
+        return new(notebook.Path, FirstLine(notebook), IsRepeatable: FolderOf(notebook.Path) != "labs" && !loadsPackages, cells);
+    }
 
     private static PublishedCell[] CodeOf(NotebookDocument notebook)
     {
@@ -125,6 +132,9 @@ internal sealed record CourseOutline(
 
         public IReadOnlyList<Entry> Children { get; init; } = [];
     }
+
+    /// <summary>A notebook of the course. Its cells are repeatable unless they change something outside a simulation.</summary>
+    internal sealed record Original(string Path, string FirstLine, bool IsRepeatable, IReadOnlyList<PublishedCell> Cells);
 
     /// <summary>A code cell, and the cells that it mutated in the published run if that was recorded.</summary>
     internal sealed record PublishedCell(string Key, string Code, IReadOnlyList<string>? Mutates);

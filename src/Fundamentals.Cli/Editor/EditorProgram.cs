@@ -18,18 +18,42 @@ internal sealed record EditorProgram(string File)
         ? Usual.Select(Locate).FirstOrDefault(found => found is not null)
         : Locate(named) ?? throw new UserException($"--editor: '{named}' isn't a file or a program on the PATH.");
 
-    /// <summary>Runs it in the workspace. Pass relative paths, because cmd.exe would misread some folder names.</summary>
-    /// <exception cref="UserException">It failed.</exception>
-    public async Task RunAsync(string workspace, string[] arguments, CancellationToken cancellationToken)
+    /// <summary>Installs the workspace's extension, unless the editor already has that version.</summary>
+    /// <exception cref="UserException">The editor failed, or doesn't list the extension afterward.</exception>
+    public async Task InstallAsync(string workspace, CancellationToken cancellationToken)
+    {
+        if (await HasExtensionAsync(workspace, cancellationToken))
+            return;
+        Console.WriteLine("Installing the extension ...");
+        await RunAsync(workspace, ["--install-extension", ExtensionPackage.Name, "--force"], capture: false, cancellationToken);
+        if (!await HasExtensionAsync(workspace, cancellationToken))
+            throw Failure(workspace, $"'{File}' didn't install the extension. Pass --editor the 'code' in VS Code's bin folder.");
+    }
+
+    /// <summary>Opens the workspace and a file in it.</summary>
+    /// <exception cref="UserException">The editor failed.</exception>
+    public Task OpenAsync(string workspace, string name, CancellationToken cancellationToken) =>
+        // A window that stays open would hold the pipe of a captured output.
+        RunAsync(workspace, [".", name], capture: false, cancellationToken);
+
+    private async Task<bool> HasExtensionAsync(string workspace, CancellationToken cancellationToken)
+    {
+        var list = await RunAsync(workspace, ["--list-extensions", "--show-versions"], capture: true, cancellationToken);
+        return list.Split('\n', StringSplitOptions.TrimEntries).Contains(ExtensionPackage.ListedName(workspace));
+    }
+
+    // Pass relative paths, because cmd.exe would misread some folder names.
+    private async Task<string> RunAsync(string workspace, string[] arguments, bool capture, CancellationToken cancellationToken)
     {
         string problem;
         try
         {
-            // The output isn't redirected, because a window that stays open would hold the pipe.
-            using var process = Process.Start(new ProcessStartInfo(File, arguments) { WorkingDirectory = workspace })!;
+            var start = new ProcessStartInfo(File, arguments) { WorkingDirectory = workspace, RedirectStandardOutput = capture };
+            using var process = Process.Start(start)!;
+            var output = capture ? await process.StandardOutput.ReadToEndAsync(cancellationToken) : "";
             await process.WaitForExitAsync(cancellationToken);
             if (process.ExitCode == 0)
-                return;
+                return output;
             problem = $"it exited with code {process.ExitCode}";
         }
         catch (Win32Exception e)
@@ -37,9 +61,11 @@ internal sealed record EditorProgram(string File)
             problem = e.Message.TrimEnd('.');
         }
 
-        throw new UserException(
-            [$"'{File} {string.Join(' ', arguments)}' failed: {problem}.", .. ExtensionPackage.ManualSteps(workspace).Split('\n')]);
+        throw Failure(workspace, $"'{File} {string.Join(' ', arguments)}' failed: {problem}.");
     }
+
+    private static UserException Failure(string workspace, string problem) =>
+        new([problem, .. ExtensionPackage.ManualSteps(workspace).Split('\n')]);
 
     private static EditorProgram? Locate(string name)
     {

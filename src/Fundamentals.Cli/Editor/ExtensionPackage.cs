@@ -19,6 +19,7 @@ internal static class ExtensionPackage
     public const string Name = $"{Folder}/course.vsix";
 
     private const string Folder = $"{Repository.WorkspaceFolderName}/editor";
+    private const string VersionFile = $"{Folder}/version.txt";
     private const string Prefix = "extension/";
     private const string Manifest = "package.json";
 
@@ -31,6 +32,10 @@ internal static class ExtensionPackage
           1. Open this folder in VS Code (https://code.visualstudio.com), and trust it: {workspace}
           2. In its Explorer, right-click {Name} and choose "Install Extension VSIX".
         """;
+
+    /// <summary>Gets the line that VS Code lists for a workspace's package once it's installed.</summary>
+    public static string ListedName(string workspace) =>
+        $"fundamentals.course@{File.ReadAllText(Path.Combine(workspace, VersionFile))}";
 
     /// <summary>Creates the package and the files beside it.</summary>
     /// <param name="course">A checkout whose kernel is built, or the course that the tool carries.</param>
@@ -45,7 +50,7 @@ internal static class ExtensionPackage
         return
         [
             new(Name, Zip(files)),
-            new($"{Folder}/version.txt", Encoding.UTF8.GetBytes(version)),
+            new(VersionFile, Encoding.UTF8.GetBytes(version)),
             new($"{Folder}/.gitignore", "*\n"u8.ToArray()),
         ];
     }
@@ -60,13 +65,17 @@ internal static class ExtensionPackage
         foreach (var file in Directory.GetFiles(engine, "*", SearchOption.AllDirectories).Where(IsEngineFile))
             yield return ($"engine/{Path.GetRelativePath(engine, file).Replace('\\', '/')}", File.ReadAllBytes(file));
 
+        foreach (var notebook in workspace.Where(file => WorkspaceFile.IsNotebook(file.Name)))
+            yield return ($"originals/{notebook.Name}", notebook.Content);
+
         yield return Text("book.css", BookAssets.ReadText("book.css"));
         yield return Text("charts.js", BookAssets.ReadText("charts.js"));
         yield return Text("plotly-subset.js", WithoutAmd(BookAssets.ReadText("plotly-subset.js")));
         yield return Text("plotly.js", WithoutAmd(PlotlyJs.Source));
         yield return Json("dark-colors.json", DarkPalette.Counterparts.ToDictionary());
         yield return Json("course.json", CourseOutline.Of(workspace));
-        yield return Json("programs.json", new { Dotnet = DotnetHost.Path, Tool = program.Location });
+        var project = course.IsCheckout ? course.ProjectFile("Fundamentals.Cli") : null;
+        yield return Json("programs.json", new { Dotnet = DotnetHost.Path, Tool = program.Location, Project = project });
     }
 
     private static bool IsEngineFile(string file) => Path.GetExtension(file) is ".dll" or ".json" or ".xml";
@@ -96,6 +105,8 @@ internal static class ExtensionPackage
             {
                 var entry = archive.CreateEntry(Prefix + name, CompressionLevel.Fastest);
                 entry.LastWriteTime = FileDate;
+                if (name.StartsWith("terminal/", StringComparison.Ordinal))
+                    entry.ExternalAttributes |= (int)(UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute) << 16;
                 using var stream = entry.Open();
                 stream.Write(content);
             }

@@ -12,7 +12,7 @@ internal static class OutputPath
     {
         if (string.IsNullOrWhiteSpace(typed))
             throw new UserException($"{option} was given an empty path; specify a path, or omit {option}.");
-        var path = Path.GetFullPath(typed, folder);
+        var path = Path.GetFullPath(ExpandHome(typed), folder);
         var existing = Path.GetDirectoryName(path);
         while (existing is not null && !Path.Exists(existing))
             existing = Path.GetDirectoryName(existing);
@@ -22,6 +22,11 @@ internal static class OutputPath
             throw new UserException($"{option}: {typed} cannot be written; {(Directory.Exists(path) ? path : existing)} is not writable.");
         return path;
     }
+
+    // Windows PowerShell and cmd.exe pass a tilde on as it is, and so does bash inside quotes.
+    private static string ExpandHome(string path) => path is "~" or ['~', '/' or '\\', ..]
+        ? Path.Join(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), path[1..].TrimStart('\\'))
+        : path;
 
     private static bool MayWrite(string folder)
     {

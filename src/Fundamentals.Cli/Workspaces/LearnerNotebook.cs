@@ -1,4 +1,6 @@
+using System.Text.Json.Nodes;
 using Fundamentals.Book.Pages;
+using Fundamentals.Cli.Editor;
 using Fundamentals.Cli.Verifying;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
@@ -16,19 +18,29 @@ internal sealed class LearnerNotebook
     private const string FoldStart = "<details>\n<summary>Run the cell above, then open the explanation</summary>\n\n";
     private const string FoldEnd = "\n\n</details>";
 
+    // The book and the extension hide this class. See also SETUP_NOTE in FrontEnd/vscode/renderers/text.ts.
+    private const string SetupNote = "<span class=\"editor-only\">**Using VS Code?** This notebook needs the course's "
+        + $"extension: in the Explorer, right-click `{ExtensionPackage.Name}` and choose *Install Extension VSIX*.</span>";
+
     private bool _hasAsked;
     private bool _isInAnswer;
 
-    /// <summary>Keeps only the pictures that answer nothing, folds the explanations and points the links into the workspace.</summary>
-    public static NotebookDocument From(NotebookDocument published, WorkspaceLinks links)
+    /// <summary>Hides the answers, points the links into the workspace and records which notebook this is.</summary>
+    /// <param name="published">The course's notebook.</param>
+    /// <param name="name">Its path within the workspace.</param>
+    /// <param name="links">Where the files that it links to are.</param>
+    public static NotebookDocument From(NotebookDocument published, string name, WorkspaceLinks links)
     {
         var reader = new LearnerNotebook();
-        return published.WithCells(published.Cells.Select(cell => cell.Kind switch
+        var cells = published.Cells.Select(cell => cell.Kind switch
         {
             CellKind.Code => reader.Clear(cell),
             CellKind.Markdown => cell.WithSource(reader.Fold(links.RewriteMarkdown(cell.Source, published.Path))),
             _ => cell,
-        }));
+        }).ToList();
+        if (cells is [{ Kind: CellKind.Markdown } first, ..] && first.Source.Split('\n', 2) is [['#', ..] title, var rest])
+            cells[0] = first.WithSource($"{title}\n\n{SetupNote}\n{rest}");
+        return published.WithCells(cells).WithMetadata("course", new JsonObject { ["version"] = 1, ["original"] = name });
     }
 
     private Cell Clear(Cell code)
@@ -37,9 +49,9 @@ internal sealed class LearnerNotebook
         if (_hasAsked && (!code.Outputs.IsEmpty || code.ExecutionCount is null))
             (_hasAsked, _isInAnswer) = (false, true);
         // A measurement belongs to the machine that made it.
-        var isKept = !_isInAnswer && code.Outputs.Any(IsPicture)
+        var isKept = !_isInAnswer && (code.Outputs.Any(IsPicture) || code.HasTag("hide-input"))
             && !code.HasTag(OutputComparison.MeasuresTag) && !code.HasTag(OutputComparison.VariesTag);
-        return code.WithOutputs(isKept ? code.Outputs : [], executionCount: null);
+        return code.WithOutputs(isKept ? code.Outputs.Select(EditorPictures.AddForm) : [], executionCount: null);
     }
 
     private static bool IsPicture(CellOutput output) =>

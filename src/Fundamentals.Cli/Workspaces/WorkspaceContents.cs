@@ -40,6 +40,7 @@ internal static class WorkspaceContents
         ("workspace-settings.json", ".vscode/settings.json"),
         ("workspace-extensions.json", ".vscode/extensions.json"),
         ("shop-build.xml", "shop/Directory.Build.props"),
+        ("Directory.Solution.props", "shop/Directory.Solution.props"),
         ("shop-editorconfig.txt", "shop/.editorconfig"),
         ("shop-gitignore.txt", "shop/.gitignore"),
         ("shop-global.json", "shop/global.json"),
@@ -57,7 +58,7 @@ internal static class WorkspaceContents
         [
             .. NativeLibraries().Select(path =>
                 new WorkspaceFile($"{Libraries}/course/{Path.GetFileName(path)}", File.ReadAllBytes(path))),
-            .. names.Select(file => new WorkspaceFile(file.Value, Convert(file.Key, links, course))),
+            .. names.Select(file => new WorkspaceFile(file.Value, Convert(file.Key, file.Value, links, course))),
             .. Templates.Select(template =>
                 new WorkspaceFile(template.Name, ReadResource(template.Resource))),
             new($"{Libraries}/.gitignore", "*\n"u8.ToArray()),
@@ -97,9 +98,9 @@ internal static class WorkspaceContents
         .Where(folder => Path.GetFileName(Path.TrimEndingDirectorySeparator(folder)) == "native")
         .SelectMany(folder => Directory.GetFiles(folder, "*sqlite*"));
 
-    private static byte[] Convert(string path, WorkspaceLinks links, Repository course) => Path.GetExtension(path) switch
+    private static byte[] Convert(string path, string name, WorkspaceLinks links, Repository course) => Path.GetExtension(path) switch
     {
-        ".ipynb" => Encoding.UTF8.GetBytes(LearnerNotebook.From(Load(path), links).ToJson()),
+        ".ipynb" => Encoding.UTF8.GetBytes(LearnerNotebook.From(Load(path), name, links).ToJson()),
         ".md" => Encoding.UTF8.GetBytes(links.RewriteMarkdown(InputFile.ReadText(path), path)),
         ".csx" => Encoding.UTF8.GetBytes(links.RewriteReferences(InputFile.ReadText(path), path)),
         ".csproj" => ShopProjects.Convert(path, course),

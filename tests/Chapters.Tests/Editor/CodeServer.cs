@@ -10,21 +10,23 @@ namespace Chapters.Tests.Editor;
 /// <summary>VS Code in a browser, with a new profile, our extension and a new workspace.</summary>
 internal sealed class CodeServer : IAsyncDisposable
 {
-    private const string Variable = "FUNDAMENTALS_CODE_SERVER";
+    /// <summary>The variables that hold the paths of two versions.</summary>
+    public const string Current = "FUNDAMENTALS_CODE_SERVER", Old = "FUNDAMENTALS_OLD_CODE_SERVER";
 
     // conda-forge's launcher splits arguments at spaces, so only the workspace can have an awkward name.
     private readonly TemporaryFolder _folder = new();
-    private readonly string _program = Environment.GetEnvironmentVariable(Variable) ?? "";
+    private readonly string _program;
     private readonly int _port = Ports.Free();
     private ProgramRun? _server;
     private IPlaywright? _playwright;
     private IBrowser? _browser;
 
-    public CodeServer()
+    public CodeServer(string variable = Current)
     {
+        _program = Environment.GetEnvironmentVariable(variable) ?? "";
         Assert.SkipUnless(
             OperatingSystem.IsLinux() && File.Exists(_program),
-            $"Set {Variable} to the path of code-server, which conda-forge has. The scripts in .ci install it.");
+            $"Set {variable} to the path of code-server. The scripts in .ci install it.");
         Chromium.Require();
     }
 
@@ -59,6 +61,22 @@ internal sealed class CodeServer : IAsyncDisposable
         Assert.True(exitCode == 0, output + error);
     }
 
+    /// <summary>Adds a renderer that draws nothing, under the ID that VS Code ranks first. Call it before installing.</summary>
+    public void AddJupyterStandIn()
+    {
+        const string folder = "extensions/ms-toolsai.jupyter-renderers-1.0.0";
+        _folder.Write($"{folder}/renderer.js", "export const activate = () => ({ renderOutputItem() {} });");
+        _folder.Write($"{folder}/package.json", """
+            {
+              "publisher": "ms-toolsai", "name": "jupyter-renderers", "version": "1.0.0", "engines": { "vscode": "^1.95.0" },
+              "contributes": { "notebookRenderer": [{
+                "id": "stand-in", "displayName": "Stand-in", "entrypoint": "./renderer.js",
+                "mimeTypes": ["application/vnd.plotly.v1+json", "image/png"]
+              }] }
+            }
+            """);
+    }
+
     /// <summary>Writes a <c>code</c> command that installs into this profile, and prints what else it's asked to do.</summary>
     public string WriteCodeCommand()
     {
@@ -66,7 +84,7 @@ internal sealed class CodeServer : IAsyncDisposable
         var variables = string.Join(' ', Variables.Select(variable => $"{variable.Item1}={Quote(variable.Item2)}"));
         var script = _folder.Write("bin/code", $"""
             #!/bin/sh
-            [ "$1" = --install-extension ] || exec echo "code $*"
+            [ "$1" != . ] || exec echo "code $*"
             {variables} exec {string.Join(' ', Profile.Prepend(_program).Select(Quote))} "$@"
             """);
         if (!OperatingSystem.IsWindows())
@@ -83,7 +101,13 @@ internal sealed class CodeServer : IAsyncDisposable
             "--session-socket", Path.Combine(Path.GetTempPath(), $"code-server-{_port}.sock"),
         ];
         // The flag alone doesn't stop the built-in extensions from trying to send telemetry.
-        _folder.Write("data/User/settings.json", """{ "telemetry.telemetryLevel": "off", "chat.disableAIFeatures": true }""");
+        _folder.Write("data/User/settings.json", """
+            {
+              "telemetry.telemetryLevel": "off", "chat.disableAIFeatures": true,
+              // As on the desktop.
+              "files.autoSave": "off", "remote.autoForwardPorts": false
+            }
+            """);
         _server = new ProgramRun(_program, [.. Profile, .. options], _folder.Path, Variables);
         _playwright = await Playwright.CreateAsync();
         _browser = await OfflineBrowser.LaunchAsync(_playwright);

@@ -22,10 +22,25 @@ internal sealed class EditorWindow(IPage page, string workspace)
         HasTextRegex = new(Regex.Escape(code).Replace(@"\ ", @"\s"), RegexOptions.None, TimeSpan.FromSeconds(1)),
     }).First;
 
-    public async Task TrustAsync()
+    /// <summary>Trusts the folder as the notebook says to, by running its first code cell.</summary>
+    /// <param name="addition">What to type at the end of that line first.</param>
+    public async Task TrustAsync(string addition = "")
     {
-        await Button("I trust the authors").ClickAsync();
-        await WaitForKernelAsync();
+        await page.GetByLabel("Restart C#").First.WaitForAsync();
+        await (await ScrollToAsync(Line("#!import"))).ClickAsync();
+        await page.Keyboard.PressAsync("End");
+        await page.Keyboard.InsertTextAsync(addition);
+        await page.Keyboard.PressAsync("Control+Enter");
+        await Button("Trust Folder & Continue").ClickAsync();
+        await page.Locator(".codicon-notebook-state-success").First.WaitForAsync();
+    }
+
+    /// <summary>Presses a key with the cursor at the start of a line.</summary>
+    public async Task PressAtAsync(string code, string key, int direction = 1)
+    {
+        await (await ScrollToAsync(Line(code), direction)).ClickAsync();
+        await page.Keyboard.PressAsync("Home");
+        await page.Keyboard.PressAsync(key);
     }
 
     public Task WaitForKernelAsync() => page.Locator(".kernel-label:visible", new() { HasText = "C# (Course)" }).WaitForAsync();
@@ -110,7 +125,7 @@ internal sealed class EditorWindow(IPage page, string workspace)
 
     public Task UntilAsync(Func<bool> condition) => UntilAsync(() => Task.FromResult(condition()));
 
-    private async Task UntilAsync(Func<Task<bool>> condition)
+    public async Task UntilAsync(Func<Task<bool>> condition)
     {
         using var patience = new CancellationTokenSource(Patience.Limit);
         using var poll = new PeriodicTimer(TimeSpan.FromMilliseconds(250));

@@ -16,22 +16,34 @@ public sealed class ExtensionTests
 
     [Fact]
     [Trait("Runs", "InCi")]
-    public async Task FirstChapter_InANewProfile_RunsAfterOneClickAndLeavesNoProcess()
+    public Task FirstChapter_InANewProfile_IsReadableAndRunsOnceTrusted() => TakeTheFirstStepsAsync(CodeServer.Current);
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public Task FirstChapter_InAnOlderEditor_WorksTheSameWay() => TakeTheFirstStepsAsync(CodeServer.Old);
+
+    private static async Task TakeTheFirstStepsAsync(string version)
     {
-        await using var server = new CodeServer();
+        await using var server = new CodeServer(version);
         await server.InstallAsync();
         var original = await File.ReadAllBytesAsync(Path.Combine(server.Workspace, FirstChapter), TestContext.Current.CancellationToken);
         var window = await server.OpenAsync(FirstChapter);
+        if (version == CodeServer.Old)
+            await window.Button("No, I don't trust the authors").ClickAsync();
 
-        await window.TrustAsync();
+        await window.Text.GetByText("Restricted Mode").WaitForAsync();
         await window.ScrollToAsync(window.Page.Locator(".input-collapse-container:visible").First);
-        var prediction = await window.ScrollToAsync(window.Text.Locator(".prediction").First);
+        await window.Text.Locator("diagram-view img").First.WaitForAsync(Attached);
         Assert.Empty(server.Engines);
         Assert.Equal(original, File.ReadAllBytes(Path.Combine(server.Workspace, FirstChapter)));
+
+        await window.TrustAsync("\nusing System.Text;");
+        var prediction = await window.ScrollToAsync(window.Text.Locator(".prediction").First);
+        Assert.DoesNotContain("VS Code", await window.Text.Locator("course-text[data-key=title]").TextContentAsync());
         await prediction.GetByRole(AriaRole.Button, new() { Name = "1 book" }).ClickAsync();
 
         await prediction.GetByText("Correct.").WaitForAsync();
-        await window.Text.Locator("diagram-view:has(img[alt^='Bob reads the cart during']) .controls").WaitForAsync(Attached);
+        await window.Text.Locator("diagram-view:has(img[alt^='Bob reads the cart during']) .view").WaitForAsync(Attached);
         var saved = await window.SavedAsync(FirstChapter, notebook => TextOf(notebook, "first-failure") != "");
         Assert.Equal(TextOf(NotebookDocument.Load(Book.PathOf(FirstChapter)), "first-failure"), TextOf(saved, "first-failure"));
         Assert.Contains("1 book", File.ReadAllText(Path.Combine(server.Workspace, ".answers.json")));
@@ -45,8 +57,10 @@ public sealed class ExtensionTests
     public async Task Chapter_AfterTheCodeCommand_WorksAsInTheBook()
     {
         await using var server = new CodeServer();
-        var said = await RunToolAsync(Book.Root, "code", server.Workspace, "--editor", server.WriteCodeCommand());
-        Assert.Contains($"code . {FirstChapter}", said);
+        server.AddJupyterStandIn();
+        string[] command = ["code", server.Workspace, "--editor", server.WriteCodeCommand()];
+        Assert.Contains($"code . {FirstChapter}", await RunToolAsync(Book.Root, command));
+        Assert.DoesNotContain("Installing", await RunToolAsync(Book.Root, command));
         var window = await server.OpenAsync(Cap);
         await window.TrustAsync();
 
@@ -77,7 +91,7 @@ public sealed class ExtensionTests
             .WithMetadata("kernelspec", new JsonObject { ["name"] = ".net-csharp", ["language"] = "C#", ["display_name"] = "C#" });
         File.WriteAllText(Path.Combine(server.Workspace, own), notebook.ToJson());
         var window = await server.OpenAsync("challenges/1-unique-ids.ipynb");
-        await window.TrustAsync();
+        await window.TrustAsync("\nusing System.Text;");
 
         // Checking a stage runs the edited node first, and the report of its failure has a debugger.
         await (await window.ScrollToAsync(window.Line("throw new NotSolvedException"))).ClickAsync();
@@ -109,26 +123,38 @@ public sealed class ExtensionTests
         var cells = NotebookText.Of(
             NotebookText.Code("#!import \"setup.csx\""),
             NotebookText.Code("int Share(int n) => 12 / n;"),
-            NotebookText.Code("""Interact(ui => $"{Share(ui.Slider("People", 1, 4, start: 1))} each");"""));
+            NotebookText.Code("""
+                Interact(ui =>
+                {
+                    var share = Share(ui.Slider("People", 1, 4, start: 1));
+                    ui.Outcome(share < 6 ? "hungry" : "fed", share < 6 ? OutcomeKind.Harm : OutcomeKind.Safe);
+                    return $"{share} each";
+                });
+                """));
         var notebook = NotebookDocument.Parse(cells, path)
-            .WithMetadata("kernelspec", NotebookDocument.Load(Book.PathOf(Cap)).Metadata["kernelspec"]!.DeepClone());
+            .WithMetadata("kernelspec", NotebookDocument.Load(Book.PathOf(Cap)).Metadata["kernelspec"]!.DeepClone())
+            .WithMetadata("mutations", new JsonObject());
         (await NotebookRunner.RunAsync(notebook, new(), TestContext.Current.CancellationToken)).Document.Save(path);
         var window = await server.OpenAsync(name);
-        await window.TrustAsync();
+        await window.TrustAsync("\nusing System.Text;");
         var panel = window.Text.Locator("control-panel");
         var slider = panel.GetByRole(AriaRole.Slider, new() { Name = "People" });
 
         await slider.PressAsync("ArrowRight");
-        await panel.GetByText("6 each").WaitForAsync();
+        await panel.Locator("pre").GetByText("6 each").WaitForAsync();
+        await panel.Locator(".try-all").ClickAsync();
+        await panel.Locator(".progress").GetByText("4 of 4 tried").WaitForAsync();
+        Assert.Equal(2, await panel.Locator(".setting.harm").CountAsync());
         await window.LeaveOutputAsync(window.Line("int Share"));
         await window.RunInsteadAsync(window.Line("int Share"), "int Share(int n) { while (n == 4) { } return 30 / n; }");
+        await panel.Locator(".progress").GetByText("0 of 4 tried").WaitForAsync();
         await slider.PressAsync("ArrowRight");
-        await panel.GetByText("10 each").WaitForAsync();
+        await panel.Locator("pre").GetByText("10 each").WaitForAsync();
         await slider.PressAsync("End");
         await panel.GetByRole(AriaRole.Button, new() { Name = "Stop" }).ClickAsync();
         await panel.GetByText("Stopped.").WaitForAsync();
         await slider.FillAsync("1");
-        await panel.GetByText("15 each").WaitForAsync();
+        await panel.Locator("pre").GetByText("15 each").WaitForAsync();
     }
 
     private static async Task PredictANumberAsync(EditorWindow window)

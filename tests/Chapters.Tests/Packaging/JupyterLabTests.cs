@@ -213,7 +213,7 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
         foreach (var chapter in chapters)
         {
             var released = NotebookDocument.Load(release[$"notebooks/{chapter}"]);
-            LearnerNotebook.From(released, new WorkspaceLinks(names)).Save(_folder[$"mine/{chapter}"]);
+            LearnerNotebook.From(released, chapter, new WorkspaceLinks(names)).Save(_folder[$"mine/{chapter}"]);
         }
     }
 

@@ -43,6 +43,17 @@ public sealed class WorkspaceContentsTests : IDisposable
     }
 
     [Fact]
+    public void Of_FoldedCell_KeepsItsOutputUnlessThatAnswersAPrediction()
+    {
+        JsonObject[] folded = [Executed(), Executed()];
+        foreach (var cell in folded)
+            cell["metadata"] = new JsonObject { ["tags"] = new JsonArray("hide-input") };
+        _folder.Write("notebooks/00.ipynb", Of(folded[0], Markdown("**Predict.** One?"), folded[1]));
+
+        Assert.Equal([1, 0, 0], NotebookDocument.Parse(Text("00.ipynb"), "00.ipynb").Cells.Select(cell => cell.Outputs.Length));
+    }
+
+    [Fact]
     public void Of_ChapterWhoseOutputsWereCleared_StillFoldsTheAnswer()
     {
         _folder.Write("notebooks/00.ipynb", Of(Markdown("**Predict.** One?"), Code("Run()"), Markdown("The answer.")));

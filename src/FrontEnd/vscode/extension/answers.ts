@@ -14,7 +14,7 @@ export interface CellAnswer {
 interface AnswerFile {
   version: number;
   /** By file name, then by cell ID. */
-  notebooks: Record<string, Record<string, CellAnswer>>;
+  notebooks: Record<string, Record<string, CellAnswer> | undefined>;
 }
 
 /** The file can't be used, and has been left as it is. */
@@ -31,6 +31,24 @@ export function saveAnswer(notebook: string, key: string, change: CellAnswer): v
   const cells = file.notebooks[basename(notebook)] ?? {};
   const picks = change.picks && { picks: { ...cells[key]?.picks, ...change.picks } };
   file.notebooks[basename(notebook)] = { ...cells, [key]: { ...cells[key], ...change, ...picks } };
+  write(path, file);
+}
+
+/** Gives one notebook's answers to another, in place of any that it has. */
+export function moveAnswers(from: string, to: string): void {
+  if (from === to) return;
+  replaceAnswers(to, read(fileOf(from)).notebooks[basename(from)]);
+  replaceAnswers(from, undefined);
+}
+
+function replaceAnswers(notebook: string, cells: Record<string, CellAnswer> | undefined): void {
+  const file = read(fileOf(notebook));
+  if (cells ?? file.notebooks[basename(notebook)]) {
+    write(fileOf(notebook), { ...file, notebooks: { ...file.notebooks, [basename(notebook)]: cells } });
+  }
+}
+
+function write(path: string, file: AnswerFile): void {
   const temporary = `${path}.${process.pid}.tmp`;
   writeFileSync(temporary, `${JSON.stringify(file, null, 2)}\n`);
   renameSync(temporary, path);
@@ -56,7 +74,7 @@ function read(path: string): AnswerFile {
     throw new UnreadableAnswers(`${path} can't be read: ${(error as Error).message}. Fix or delete it.`);
   }
   if (isObject(file) && Number(file.version) > VERSION) {
-    throw new UnreadableAnswers(`${path} is from a newer version of the course. Upgrade, and run \`fundamentals code\` again.`);
+    throw new UnreadableAnswers(`${path} is from a newer version of the course. Upgrade, and run \`fundamentals code\` in the terminal.`);
   }
   const isValid = isObject(file) && file.version === VERSION && isObject(file.notebooks)
     && Object.values(file.notebooks).every((cells) => isObject(cells) && Object.values(cells).every(isAnswer));

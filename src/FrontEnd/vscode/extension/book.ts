@@ -28,7 +28,7 @@ async function openBook(context: vscode.ExtensionContext, page: string): Promise
 async function serve(context: vscode.ExtensionContext): Promise<boolean> {
   const { dotnet, tool } = programsOf(context);
   if (!existsSync(tool)) {
-    void vscode.window.showErrorMessage("The course's tool has moved. Run `fundamentals code` again, or `fundamentals serve`.");
+    void vscode.window.showErrorMessage("The course's folder has moved. Go to its new place, and run the first command in its README again.");
     return false;
   }
   // In the workspace, it would serve the learner's notebooks, which lack most outputs.
@@ -37,7 +37,7 @@ async function serve(context: vscode.ExtensionContext): Promise<boolean> {
   terminal.show(true);
   while (!await isServed()) {
     if (terminal.exitStatus) {
-      void vscode.window.showErrorMessage("The book's server has stopped. To see why, run `fundamentals serve` in a terminal.");
+      void vscode.window.showErrorMessage("The book's server has stopped. To see why, run `fundamentals serve` in this window's terminal.");
       return false;
     }
     await setTimeout(500);

@@ -3,6 +3,7 @@ import * as vscode from "vscode";
 import type { PredictionAnswer } from "../../contract";
 
 export const NOTEBOOK_TYPE = "jupyter-notebook";
+export const KERNEL_NAME = "fundamentals-csharp";
 
 /** docs/writing-a-chapter.md describes these. */
 interface Markers {
@@ -13,9 +14,18 @@ interface Markers {
   minutes?: number;
 }
 
+interface FileMetadata {
+  kernelspec?: { name?: string };
+  /** Written by `init`. `original` is the notebook's path within a new workspace. */
+  course?: { version?: number; original?: string };
+  mutations?: unknown;
+}
+
+export const metadataOf = (notebook: vscode.NotebookDocument): FileMetadata =>
+  (notebook.metadata.metadata as FileMetadata | undefined) ?? {};
+
 export function isOurs(notebook: vscode.NotebookDocument): boolean {
-  const metadata = notebook.metadata.metadata as { kernelspec?: { name?: string } } | undefined;
-  return notebook.uri.scheme === "file" && metadata?.kernelspec?.name === "fundamentals-csharp";
+  return notebook.uri.scheme === "file" && metadataOf(notebook).kernelspec?.name === KERNEL_NAME;
 }
 
 export const isCode = (cell: vscode.NotebookCell): boolean => cell.kind === vscode.NotebookCellKind.Code;

@@ -1,6 +1,6 @@
 // The entry in VS Code's kernel picker.
 import * as vscode from "vscode";
-import { isOurs, NOTEBOOK_TYPE } from "./cells";
+import { codeCells, isOurs, KERNEL_NAME, metadataOf, NOTEBOOK_TYPE } from "./cells";
 import { answerPanels } from "./panels";
 import { Runner } from "./runner";
 import type { Session, Sessions } from "./sessions";
@@ -10,13 +10,18 @@ export class Controller implements vscode.Disposable {
   readonly #controller = vscode.notebooks.createNotebookController(this.id, NOTEBOOK_TYPE, "C# (Course)");
   readonly #runners = new WeakMap<Session, Runner>();
   readonly #listeners: vscode.Disposable;
+  #converting: Promise<void> | undefined;
 
   constructor(sessions: Sessions) {
     const controller = this.#controller;
     controller.description = "Distributed Systems Fundamentals";
-    controller.supportedLanguages = ["csharp"];
+    // A new notebook is Python, and its first run may be what selects us. VS Code would silently skip that cell.
+    controller.supportedLanguages = ["csharp", "python"];
     controller.supportsExecutionOrder = true;
-    controller.executeHandler = (cells, notebook) => this.#runnerOf(sessions.open(notebook)).run(cells);
+    controller.executeHandler = async (cells, notebook) => {
+      await this.#converting;
+      return this.#runnerOf(sessions.open(notebook)).run(cells.filter(({ document }) => document.languageId === "csharp"));
+    };
     controller.interruptHandler = (notebook) => this.#runnerOf(sessions.open(notebook)).interrupt();
     const prefer = (notebook: vscode.NotebookDocument): void => {
       if (isOurs(notebook)) controller.updateNotebookAffinity(notebook, vscode.NotebookControllerAffinity.Preferred);
@@ -28,7 +33,11 @@ export class Controller implements vscode.Disposable {
         return session && this.#runnerOf(session);
       }),
       vscode.workspace.onDidOpenNotebookDocument(prefer),
-      controller.onDidChangeSelectedNotebooks(({ notebook, selected }) => selected ? sessions.open(notebook) : sessions.close(notebook)),
+      controller.onDidChangeSelectedNotebooks(({ notebook, selected }) => {
+        if (!selected) return sessions.close(notebook);
+        sessions.open(notebook);
+        if (notebook.isUntitled || !metadataOf(notebook).kernelspec) this.#converting = makeCSharp(notebook).catch(console.error);
+      }),
       vscode.commands.registerCommand("fundamentals.restart", () => {
         sessions.find(vscode.window.activeNotebookEditor?.notebook)?.stop();
         vscode.window.setStatusBarMessage("C# will start afresh with the next cell.", 5000);
@@ -45,4 +54,14 @@ export class Controller implements vscode.Disposable {
     if (!this.#runners.has(session)) this.#runners.set(session, new Runner(this.#controller, session));
     return this.#runners.get(session)!;
   }
+}
+
+async function makeCSharp(notebook: vscode.NotebookDocument): Promise<void> {
+  const kernelspec = { name: KERNEL_NAME, display_name: "C# (Fundamentals)", language: "C#" };
+  const metadata = { ...metadataOf(notebook), kernelspec, language_info: { name: "C#" } };
+  const edit = new vscode.WorkspaceEdit();
+  edit.set(notebook.uri, [vscode.NotebookEdit.updateNotebookMetadata({ ...notebook.metadata, metadata })]);
+  await vscode.workspace.applyEdit(edit);
+  const cells = codeCells(notebook).filter(({ document }) => document.languageId !== "raw");
+  for (const { document } of cells) await vscode.languages.setTextDocumentLanguage(document, "csharp");
 }

@@ -4,6 +4,7 @@ import * as vscode from "vscode";
 import type { Entry } from "../contract";
 import { headingsOf, isOurs } from "./cells";
 import { openAt } from "./opening";
+import { testTicket, ticketAt } from "./terminal";
 import { courseOf, findWorkspace, readJson } from "./workspace";
 
 interface Bookmark {
@@ -33,6 +34,7 @@ export function addCourseView(context: vscode.ExtensionContext): vscode.Disposab
       getTreeItem: (row) => row === CONTINUE ? continueItem(bookmark()) : itemOf(row),
     }),
     vscode.commands.registerCommand("fundamentals.open", open),
+    vscode.commands.registerCommand("fundamentals.testTicket", ({ entry }: Row) => testTicket(context, ticketAt(entry.path!)!)),
     vscode.commands.registerCommand("fundamentals.continue", () => {
       const last = bookmark();
       return last ? openAt(vscode.Uri.file(last.path), last.cell) : open({ path: "00-start-here.ipynb", heading: null });
@@ -72,6 +74,7 @@ function itemOf({ id, entry }: Row): vscode.TreeItem {
   item.id = id;
   if (entry.path === null) return item;
   item.command = { title: "Open", command: "fundamentals.open", arguments: [entry] };
+  if (ticketAt(entry.path)) item.contextValue = "ticket";
   const exercises = [entry, ...entry.children].flatMap(({ exercise }) => exercise ?? []);
   if (exercises.length === 0) return item;
   const solved = solvedBeside(entry.path);

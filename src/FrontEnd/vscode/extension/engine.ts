@@ -7,13 +7,14 @@ import { basename, join } from "node:path";
 import {
   type CancellationToken, createMessageConnection, ErrorCodes, type MessageConnection, ParameterStructures, ResponseError,
 } from "vscode-jsonrpc/node";
-import type { Queries, RunMessage, RunResult } from "../../contract";
+import type { RunMessage, RunResult } from "../../contract";
 import type { ControlState, Positions } from "../../shared/controls/state";
+import type { EditorQueries as Queries } from "../contract";
 import type { OutputMessage } from "./outputs";
 
 /** How long the engine gets to stop a lab's servers before it's killed. */
 const GRACE_MS = 5000;
-const NEEDS_SDK = "Install the .NET 10 SDK from https://dot.net, and then run `fundamentals code` again.";
+const NEEDS_SDK = "Install the .NET 10 SDK from https://dot.net, restart VS Code, and run `fundamentals code` in its terminal.";
 
 export interface EngineOptions {
   dotnet: string;

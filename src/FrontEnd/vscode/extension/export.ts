@@ -18,7 +18,7 @@ export function addExport(): vscode.Disposable {
     await vscode.commands.executeCommand("revealInExplorer", vscode.Uri.file(join(workspace, ARCHIVE)));
     void vscode.window.showInformationMessage(
       `Your work is in ${ARCHIVE}. In a codespace, right-click it and choose Download. `
-      + "At home, unpack it and run `fundamentals code my-course`.");
+      + "At home, unpack it in your clone of the course, and run the first command in the README.");
   });
 }
 

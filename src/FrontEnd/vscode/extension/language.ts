@@ -5,7 +5,7 @@ import { cellWith, codeCells, NOTEBOOK_TYPE, textOf } from "./cells";
 import type { Sessions } from "./sessions";
 
 const PAUSE_MS = 500;
-const SELECTOR = { language: "csharp", notebookType: NOTEBOOK_TYPE };
+export const SELECTOR = { language: "csharp", notebookType: NOTEBOOK_TYPE };
 /** The queries don't restore packages, so they would report everything from one as unknown. */
 const USES_PACKAGES = /^\s*(#r\s+"nuget:|#:package)/im;
 
@@ -78,7 +78,7 @@ function addDiagnostics(sessions: Sessions): vscode.Disposable {
   );
 }
 
-function contextOf(cell: vscode.NotebookCell): CellContext {
+export function contextOf(cell: vscode.NotebookCell): CellContext {
   return { above: codeCells(cell.notebook).filter(({ index }) => index < cell.index).map(textOf), code: cell.document.getText() };
 }
 

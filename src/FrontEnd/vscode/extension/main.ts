@@ -1,14 +1,18 @@
 // The course's VS Code extension. See ../README.md.
-import type * as vscode from "vscode";
+import * as vscode from "vscode";
 import { addBookCommands } from "./book";
 import { Controller } from "./controller";
 import { addCourseView } from "./course-view";
+import { addDefinitions } from "./definitions";
 import { addExport } from "./export";
 import { addLanguageFeatures } from "./language";
 import { prepareNotebooks } from "./opening";
+import { addRestoring } from "./restoring";
 import { Sessions } from "./sessions";
 import { markStaleOutputs } from "./staleness";
-import { answerTextCells } from "./text-cells";
+import { addStepping } from "./stepping";
+import { addToolToPath } from "./terminal";
+import { answerTextCells, followRenames } from "./text-cells";
 import { checkVersion } from "./workspace";
 
 export function activate(context: vscode.ExtensionContext): void {
@@ -18,12 +22,18 @@ export function activate(context: vscode.ExtensionContext): void {
     sessions,
     controller,
     answerTextCells(context),
+    followRenames(),
+    addRestoring(context, sessions),
     addLanguageFeatures(sessions),
+    addDefinitions(sessions),
     markStaleOutputs(sessions),
     addCourseView(context),
     addBookCommands(context),
     addExport(),
+    addStepping(),
     prepareNotebooks(context, controller.id),
+    vscode.workspace.onDidGrantWorkspaceTrust(() => checkVersion(context)),
   );
-  void checkVersion(context);
+  addToolToPath(context);
+  if (vscode.workspace.isTrusted) void checkVersion(context);
 }

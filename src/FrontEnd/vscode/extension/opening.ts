@@ -75,11 +75,14 @@ async function welcome(context: vscode.ExtensionContext): Promise<void> {
   if (!workspace) return;
   const isFirstTime = !context.workspaceState.get("welcomed");
   await context.workspaceState.update("welcomed", true);
+  // A remote window lays itself out before it has read the workspace's settings.
+  if (isFirstTime) await executeCommand("workbench.action.closeAuxiliaryBar");
   const tabs = vscode.window.tabGroups.all.flatMap((group) => group.tabs).flatMap((tab) => {
     const { input } = tab;
     const isHalfOpen = input instanceof vscode.TabInputText || (isFirstTime && input instanceof vscode.TabInputNotebook);
-    return isHalfOpen && input.uri.path.endsWith(".ipynb") && !tab.isDirty ? [{ tab, uri: input.uri }] : [];
+    return isHalfOpen && input.uri.scheme === "file" && input.uri.path.endsWith(".ipynb") ? [{ tab, uri: input.uri }] : [];
   });
+  for (const { tab, uri } of tabs) if (tab.isDirty) await vscode.workspace.save(uri);
   await vscode.window.tabGroups.close(tabs.map(({ tab }) => tab));
   const first = isFirstTime && tabs.length === 0 ? [vscode.Uri.file(join(workspace, "00-start-here.ipynb"))] : [];
   for (const uri of [...first, ...tabs.map((tab) => tab.uri)]) await executeCommand("vscode.openWith", uri, NOTEBOOK_TYPE, { preview: false });

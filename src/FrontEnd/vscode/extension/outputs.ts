@@ -1,7 +1,7 @@
 // Turns the engine's outputs, which are in the notebook's format, into those that VS Code shows and saves.
 import * as vscode from "vscode";
 import { CONTROLS_MIME_TYPE } from "../../shared/controls/state";
-import type { PanelKey } from "../contract";
+import { CHART_MIME_TYPE, type PanelKey } from "../contract";
 
 type Lines = string | string[];
 
@@ -98,7 +98,8 @@ function itemsOf(output: Output): vscode.NotebookCellOutputItem[] {
   if (output.output_type === "error") {
     return [Item.error({ name: output.ename, message: output.evalue, stack: output.traceback.join("\n") })];
   }
-  return Object.entries(output.data).map(([mime, value]) => {
+  const figure = hasControls(output) ? undefined : output.data["application/vnd.plotly.v1+json"];
+  return Object.entries(figure ? { [CHART_MIME_TYPE]: figure, ...output.data } : output.data).map(([mime, value]) => {
     if (mime.endsWith("json")) return Item.json(value, mime);
     const text = joined(value as Lines);
     return /^image\/(?!svg)/.test(mime) ? new Item(Buffer.from(text, "base64"), mime) : Item.text(text, mime);

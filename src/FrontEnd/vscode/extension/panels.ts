@@ -6,7 +6,7 @@ import type { CodeEdited, ControlRequest, ControlResponse, PanelKey } from "../c
 import { codeCells, keyOf } from "./cells";
 import type { Runner } from "./runner";
 
-const NO_KERNEL = "Select the kernel “C# (Course)” to move these controls.";
+const NO_KERNEL = "Trust this folder and select the kernel “C# (Course)” to move these controls.";
 const NO_RUN = "The cell couldn't run.";
 
 /** @param runnerOf Returns undefined unless the notebook has our kernel selected. */

@@ -2,13 +2,12 @@
 import * as vscode from "vscode";
 import type { ControlState, Positions } from "../../shared/controls/state";
 import { applyPlan, intactRunOf, planRun, positionOf, type StackEntry } from "../../shared/stack";
-import { codeCells, keyOf, textOf } from "./cells";
 import type { Node } from "./dependencies";
 import { Stopped } from "./engine";
+import { asRunOn, currentRunOf, isOutdated } from "./on-top";
 import { CellOutputs, errorOutput, type OutputMessage } from "./outputs";
 import type { Session } from "./sessions";
 
-const COURSE_SETUP = /^#!import "(\.\.\/)*setup\.csx"$/;
 const ONLY_IMPORTS = /^(#!import "[^"]*setup\.csx"\s*)+$/;
 
 interface Run {
@@ -96,21 +95,14 @@ export class Runner {
     }
   }
 
-  // Only the course's simulations are safe to repeat. A lab or the reader's own notebook changes the real world.
-  get #isRepeatable(): boolean {
-    const [first] = codeCells(this.session.notebook);
-    return first !== undefined && COURSE_SETUP.test(textOf(first).trim());
-  }
-
   #runOf(cell: vscode.NotebookCell): StackEntry | undefined {
-    const { stack, dependencies } = this.session;
-    if (!this.#isRepeatable) return stack.findLast(({ node, controls }) => node.key === keyOf(cell) && controls);
+    const { stack, dependencies, isRepeatable } = this.session;
     const node = dependencies.graph?.find((each) => each.cell === cell);
-    return node && intactRunOf(stack, node);
+    return node && (isRepeatable ? intactRunOf(stack, node) : currentRunOf(stack, node));
   }
 
   #runTarget(cell: vscode.NotebookCell, token: vscode.CancellationToken): Promise<boolean | undefined> {
-    return this.#isRepeatable ? this.#runAsIfFresh(cell, token) : this.#runOnTop(cell, token);
+    return this.session.isRepeatable ? this.#runAsIfFresh(cell, token) : this.#runOnTop(cell, token);
   }
 
   // Each run reveals what the cell mutates, and the reader may still be typing, so every step is planned afresh.
@@ -138,15 +130,16 @@ export class Runner {
     const graph = await session.analyze();
     const target = graph.find((node) => node.cell === cell);
     if (!target) return undefined;
-    const missing = graph.filter((node) => target.needs.has(node) && !session.stack.some((ran) => ran.node.key === node.key));
-    const chosen = await chooseFrom(missing);
+    const needed = graph.filter((node) => target.needs.has(node));
+    const skipped = needed.filter(({ key }) => positionOf(session.stack, key) < 0);
+    const chosen = await chooseFrom(needed.filter((node) => skipped.includes(node) || isOutdated(session.stack, node)));
     for (const [index, node] of [...chosen ?? [], target].entries()) {
       if (!chosen || token.isCancellationRequested) return undefined;
-      const ok = await this.#execute(node, cell, token, { toGo: chosen.length - index, isPlanned: false });
+      const ok = await this.#execute(asRunOn(session.stack, node), cell, token, { toGo: chosen.length - index, isPlanned: false });
       if (!ok) return node === target ? false : this.#blame(node, cell, token);
     }
     // The reader has decided to skip the others, and isn't asked again.
-    session.stack.push(...missing.map((node) => ({ node, mutated: [], failed: false, unsupported: false })));
+    session.stack.push(...skipped.map((node) => ({ node, mutated: [], failed: true, unsupported: false })));
     return true;
   }
 
@@ -231,13 +224,14 @@ export class Runner {
   }
 }
 
-/** Asks which of the cells that haven't run should run first. Returns undefined to run nothing at all. */
+/** Asks whether the cells that are skipped or outdated should run first. Returns undefined to run nothing at all. */
 async function chooseFrom(missing: Node[]): Promise<Node[] | undefined> {
   const setup = missing.filter(({ code }) => ONLY_IMPORTS.test(code));
   const count = missing.length - setup.length;
   if (count === 0) return setup;
   const [all, none] = ["Run Them First", "Run Only This Cell"];
-  const message = `This cell may need ${count} ${count === 1 ? "cell" : "cells"} above it that ${count === 1 ? "hasn't" : "haven't"} run.`;
+  const cells = count === 1 ? "a cell above it that has changed or hasn't" : `${count} cells above it that have changed or haven't`;
+  const message = `This cell may need ${cells} run.`;
   const choice = await vscode.window.showInformationMessage(message, { modal: true }, all, none);
   return choice === all ? missing : choice === none ? setup : undefined;
 }

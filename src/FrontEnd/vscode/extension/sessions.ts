@@ -3,11 +3,11 @@ import { homedir } from "node:os";
 import { dirname } from "node:path";
 import * as vscode from "vscode";
 import type { StackEntry } from "../../shared/stack";
-import { isOurs, textOf } from "./cells";
+import { metadataOf } from "./cells";
 import { Dependencies, type Node, type Remembered } from "./dependencies";
 import { Engine, type EngineOptions } from "./engine";
 import type { OutputMessage } from "./outputs";
-import { courseOf, programsOf } from "./workspace";
+import { originalOf, programsOf } from "./workspace";
 
 export class Session {
   onOutputs: (outputs: OutputMessage[]) => void = () => {};
@@ -16,6 +16,8 @@ export class Session {
 
   constructor(
     readonly notebook: vscode.NotebookDocument,
+    /** Only the course's simulations are safe to repeat. A lab or the reader's own notebook changes the real world. */
+    readonly isRepeatable: boolean,
     readonly dependencies: Dependencies,
     private readonly options: Omit<EngineOptions, "onOutputs">,
     readonly announceChange: () => void,
@@ -24,6 +26,7 @@ export class Session {
   /** Starts an engine if there is none, or the last one has ended. */
   get engine(): Engine {
     if (this.#engine && !this.#engine.ended) return this.#engine;
+    if (!vscode.workspace.isTrusted) throw new Error("No code runs until you trust this folder.");
     this.#stack = [];
     return this.#engine = new Engine({ ...this.options, onOutputs: (outputs) => this.onOutputs(outputs) });
   }
@@ -67,13 +70,13 @@ export class Sessions implements vscode.Disposable {
     );
   }
 
-  /** Returns undefined unless the notebook has our kernel selected. */
+  /** Returns undefined unless the notebook has our kernel selected and the folder is trusted. */
   find(notebook: vscode.NotebookDocument | undefined): Session | undefined {
-    return notebook && this.#sessions.get(notebook);
+    return notebook && vscode.workspace.isTrusted ? this.#sessions.get(notebook) : undefined;
   }
 
   open(notebook: vscode.NotebookDocument): Session {
-    const session = this.find(notebook) ?? this.#create(notebook);
+    const session = this.#sessions.get(notebook) ?? this.#create(notebook);
     this.#sessions.set(notebook, session);
     this.#changed.fire();
     return session;
@@ -85,6 +88,14 @@ export class Sessions implements vscode.Disposable {
     this.#changed.fire();
   }
 
+  /** Forgets what has run, after the notebook's file was replaced. */
+  async reset(notebook: vscode.NotebookDocument): Promise<void> {
+    await this.context.workspaceState.update(storageKey(notebook), undefined);
+    if (!this.#sessions.has(notebook)) return;
+    this.close(notebook);
+    this.open(notebook);
+  }
+
   dispose(): void {
     this.#listeners.dispose();
     for (const session of this.#sessions.values()) session.stop();
@@ -92,11 +103,11 @@ export class Sessions implements vscode.Disposable {
 
   #create(notebook: vscode.NotebookDocument): Session {
     const { context } = this;
-    const title = isOurs(notebook) && notebook.cellCount > 0 ? textOf(notebook.cellAt(0)).split("\n")[0]! : "";
-    const { notebooks } = courseOf(context);
+    const original = originalOf(context, notebook);
+    // Publishing records mutations only for simulations.
+    const isRepeatable = original?.isRepeatable ?? metadataOf(notebook).mutations !== undefined;
     const remembered = context.workspaceState.get<Remembered>(storageKey(notebook));
-    const dependencies = new Dependencies(notebook, Object.hasOwn(notebooks, title) ? notebooks[title]! : [], remembered);
-    return new Session(notebook, dependencies, {
+    return new Session(notebook, isRepeatable, new Dependencies(notebook, original?.cells ?? [], remembered), {
       dotnet: programsOf(context).dotnet,
       kernel: context.asAbsolutePath("engine/Fundamentals.Kernel.dll"),
       folder: notebook.isUntitled ? vscode.workspace.workspaceFolders?.[0]?.uri.fsPath ?? homedir() : dirname(notebook.uri.fsPath),

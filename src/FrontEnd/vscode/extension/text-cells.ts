@@ -2,7 +2,7 @@
 import * as vscode from "vscode";
 import { toSaved } from "../../shared/verdict";
 import type { TextRequest, TextState } from "../contract";
-import { type CellAnswer, readAnswers, saveAnswer } from "./answers";
+import { type CellAnswer, moveAnswers, readAnswers, saveAnswer } from "./answers";
 import { headingsOf, isCode, isOurs, keyOf, markersOf, rangeOf, textOf } from "./cells";
 import { openAt } from "./opening";
 import { courseOf } from "./workspace";
@@ -28,6 +28,12 @@ export function answerTextCells(context: vscode.ExtensionContext): vscode.Dispos
   });
 }
 
+export function followRenames(): vscode.Disposable {
+  return vscode.workspace.onDidRenameFiles(({ files }) => {
+    for (const { oldUri, newUri } of files) guarded(() => moveAnswers(oldUri.fsPath, newUri.fsPath));
+  });
+}
+
 async function predict(
   cell: vscode.NotebookCell, picked: string | undefined, send: (to: vscode.NotebookCell, unsaved: Record<string, CellAnswer>) => void,
 ): Promise<void> {
@@ -43,10 +49,13 @@ async function predict(
   const change = { guess: toSaved(typed.trim(), answer) };
   guarded(() => saveAnswer(notebook.uri.fsPath, keyOf(experiment), change));
   send(cell, { [keyOf(experiment)]: change });
-  await vscode.commands.executeCommand("notebook.cell.execute", { ranges: [rangeOf(experiment)], document: notebook.uri });
-  for (const below of notebook.getCells().filter((each) => !isCode(each) && experimentBefore(each) === experiment)) {
-    send(below, { [keyOf(experiment)]: change });
-  }
+  const run = (cells: vscode.NotebookCell[]): Thenable<void> =>
+    vscode.commands.executeCommand("notebook.cell.execute", { ranges: cells.map(rangeOf), document: notebook.uri });
+  await run([experiment]);
+  const explanation = notebook.getCells().filter((each) => experimentBefore(each) === experiment);
+  for (const text of explanation.filter((each) => !isCode(each))) send(text, { [keyOf(experiment)]: change });
+  const results = explanation.filter((each) => isCode(each) && each.outputs.length === 0);
+  if (results.length > 0) await run(results);
 }
 
 function stateOf(cell: vscode.NotebookCell, answers: Record<string, CellAnswer>, context: vscode.ExtensionContext): TextState {
@@ -77,16 +86,18 @@ function experimentAfter(text: vscode.NotebookCell): vscode.NotebookCell | undef
   return PREDICT.test(textOf(text)) ? codeAfter(text).find((cell) => markersOf(cell).answer) : undefined;
 }
 
-/** The predicted cell that this text explains. An explanation ends at the next heading or prediction. */
+/** The predicted cell that this cell explains. An explanation ends at the next heading or prediction. */
 function experimentBefore({ notebook, index }: vscode.NotebookCell): vscode.NotebookCell | undefined {
   const nearest = notebook.getCells().slice(0, index)
     .findLast((cell) => markersOf(cell).answer ?? (headingsOf(cell).length > 0 || (!isCode(cell) && PREDICT.test(textOf(cell)))));
   return nearest && isCode(nearest) ? nearest : undefined;
 }
 
-function follow(notebook: vscode.NotebookDocument, href: string, text: string): Promise<void> {
+async function follow(notebook: vscode.NotebookDocument, href: string, text: string): Promise<void> {
   const [path = "", anchor] = href.split("#").map(decodeURIComponent);
-  return openAt(vscode.Uri.joinPath(notebook.uri, "..", path), [anchor ?? text]);
+  const uri = vscode.Uri.joinPath(notebook.uri, "..", path);
+  if (path.endsWith(".ipynb")) await openAt(uri, [anchor ?? text]);
+  else await vscode.commands.executeCommand("markdown.showPreview", uri.with({ fragment: anchor }));
 }
 
 /** Without its file the course still works, so the reader is told once. */

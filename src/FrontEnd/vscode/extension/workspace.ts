@@ -2,7 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as vscode from "vscode";
-import type { Course, Programs } from "../contract";
+import type { Course, Original, Programs } from "../contract";
+import { isOurs, metadataOf, textOf } from "./cells";
 
 const EDITOR_FOLDER = join(".fundamentals", "editor");
 
@@ -12,6 +13,16 @@ export const readJson = (path: string): unknown => JSON.parse(readFileSync(path,
 
 export function courseOf(context: vscode.ExtensionContext): Course {
   return course ??= readJson(context.asAbsolutePath("course.json")) as Course;
+}
+
+/** Finds the course's notebook that this one started as. One from an earlier release has only its path and title to go by. */
+export function originalOf(context: vscode.ExtensionContext, notebook: vscode.NotebookDocument): Original | undefined {
+  const { notebooks } = courseOf(context);
+  const recorded = metadataOf(notebook).course?.original;
+  if (recorded !== undefined || !isOurs(notebook)) return notebooks.find(({ path }) => path === recorded);
+  const [workspace, firstLines] = [findWorkspace() ?? "", notebook.getCells().map((cell) => textOf(cell).split("\n")[0])];
+  return notebooks.find(({ path }) => join(workspace, path) === notebook.uri.fsPath)
+    ?? notebooks.find(({ firstLine }) => firstLines.includes(firstLine));
 }
 
 /** If .NET has moved since the package was written, this falls back to the PATH. */

@@ -5,11 +5,17 @@ import { plotlyFrom } from "../../page/charts/library";
 import { addPhoneCharts } from "../../page/charts/setup";
 import "../../page/stepper/main";
 import { CONTROLS_MIME_TYPE } from "../../shared/controls/state";
+import { DIAGRAM_MIME_TYPE } from "../contract";
 import { Panels } from "./panels";
 import { isDark, loadStyles } from "./styles";
 
 interface Figure {
   layout?: { meta?: { alt?: string } };
+}
+
+interface Diagram {
+  base64: string;
+  alt: string;
 }
 
 const urlOf = (name: string): string => new URL(name, import.meta.url).href;
@@ -30,6 +36,7 @@ export const activate: ActivationFunction = async (context) => {
   return {
     async renderOutputItem(item, place) {
       if (item.mime === CONTROLS_MIME_TYPE) return panels.render(item, place);
+      if (item.mime === DIAGRAM_MIME_TYPE) return place.replaceChildren(diagramOf(item.json() as Diagram));
       const figure = item.json() as Figure;
       if (figure.layout?.meta?.alt === undefined) {
         // VS Code sends us every notebook's figures, and other people's keep their own look.
@@ -43,6 +50,12 @@ export const activate: ActivationFunction = async (context) => {
     },
   };
 };
+
+function diagramOf({ base64, alt }: Diagram): HTMLElement {
+  const view = document.createElement("diagram-view");
+  view.append(element("img", { src: `data:image/svg+xml;base64,${base64}`, alt }));
+  return view;
+}
 
 let chartCount = 0;
 

@@ -18,7 +18,7 @@ const OWN = `
   .solution pre { padding: 0.6rem; overflow-x: auto; background: var(--raised); }
   .solution code { padding: 0; color: var(--text); background: none; }
   control-panel { max-width: 900px; }
-control-panel img { max-width: 100%; }
+control-panel img, diagram-view img { max-width: 100%; }
 control-panel pre { margin: 0.5em 0; white-space: pre-wrap; }
 .chart { max-width: 900px; margin: 0; color: var(--text); }`;
 

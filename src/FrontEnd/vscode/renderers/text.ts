@@ -18,6 +18,11 @@ interface MarkdownIt {
 
 const PROMPTS: Record<string, string> = { "Predict.": "prompt predict", "Change one thing.": "prompt change" };
 
+/** What LearnerNotebook.cs puts under the title, for a reader without this extension. */
+const SETUP_NOTE = /<p><span class="editor-only"><strong>Using VS Code\?.*?<\/p>/;
+const TRUST_NOTE = `<blockquote><p><strong>VS Code is in Restricted Mode, so nothing runs yet.</strong> Click the triangle
+  beside the first code cell below, and then <strong>Trust Folder &amp; Continue</strong>.</p></blockquote>`;
+
 const connected = new Set<CourseText>();
 let send: (request: TextRequest) => void;
 let styles: Promise<CSSStyleSheet> | undefined;
@@ -85,11 +90,11 @@ class CourseText extends HTMLElement {
       element("p", {}, answer.question ?? ""), element("div", { className: "help-buttons" }, ...buttons));
   }
 
-  // VS Code would open another notebook at its top.
+  // VS Code would open another notebook at its top, and a guide or ticket as source.
   #follow(event: MouseEvent): void {
     const link = (event.target as Element).closest("a");
     const href = link?.getAttribute("href") ?? "";
-    if (!/^[^:]*\.ipynb(#|$)/.test(href)) return;
+    if (!/^[^:]*\.(ipynb|md)(#|$)/.test(href)) return;
     event.preventDefault();
     event.stopPropagation();
     send({ type: "link", key: this.key, href, text: link!.textContent });
@@ -108,7 +113,8 @@ export const activate: ActivationFunction = async (context) => {
   markdown.extendMarkdownIt(({ renderer, utils }) => {
     const render = renderer.render.bind(renderer);
     renderer.render = (tokens, options, env) => {
-      const [html, key] = [render(tokens, options, env), env?.outputItem?.metadata?.id];
+      const html = render(tokens, options, env).replace(SETUP_NOTE, context.workspace.isTrusted ? "" : TRUST_NOTE);
+      const key = env?.outputItem?.metadata?.id;
       return key ? `<course-text style="display: block" data-key="${utils.escapeHtml(key)}">${html}</course-text>` : html;
     };
   });

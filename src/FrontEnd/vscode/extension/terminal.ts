@@ -1,0 +1,22 @@
+// Makes the commands in the tickets and guides work in the editor's terminal.
+import { delimiter, join } from "node:path";
+import * as vscode from "vscode";
+import { findWorkspace, programsOf } from "./workspace";
+
+/** A clone has no `fundamentals` command, so this window's terminals get a script with that name. */
+export function addToolToPath(context: vscode.ExtensionContext): void {
+  const [{ project }, variables] = [programsOf(context), context.environmentVariableCollection];
+  if (project === null || !findWorkspace()) return variables.clear();
+  variables.description = "Adds the course's `fundamentals` command";
+  variables.replace("FUNDAMENTALS_PROJECT", project);
+  variables.append("PATH", delimiter + context.asAbsolutePath("terminal"));
+}
+
+/** The number of the ticket at a path within the workspace, such as "01". */
+export const ticketAt = (path: string): string | undefined => /^shop\/tickets\/(\d\d)-/.exec(path)?.[1];
+
+export async function testTicket(context: vscode.ExtensionContext, ticket: string): Promise<void> {
+  const test = new vscode.ProcessExecution(
+    programsOf(context).dotnet, ["test", "--filter-class", `*Ticket${ticket}`], { cwd: join(findWorkspace()!, "shop") });
+  await vscode.tasks.executeTask(new vscode.Task({ type: "process" }, vscode.TaskScope.Workspace, `Ticket ${ticket}`, "Shop", test));
+}

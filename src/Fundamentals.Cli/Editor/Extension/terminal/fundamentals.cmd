@@ -1,0 +1,1 @@
+@dotnet run --project "%FUNDAMENTALS_PROJECT%" -c Release -- %*

@@ -1,0 +1,113 @@
+using Chapters.Tests.Compatibility;
+using Fundamentals.Notebooks.Display;
+using Fundamentals.Notebooks.Documents;
+using Microsoft.Playwright;
+
+namespace Chapters.Tests.Editor;
+
+/// <summary>Finding your way around a workspace in a real VS Code, and recovering from mistakes.</summary>
+[Trait("Runs", "InFull")]
+public sealed class WorkspaceFeatureTests
+{
+    private const string FirstChapter = "00-start-here.ipynb";
+
+    private static readonly LocatorWaitForOptions Attached = new() { State = WaitForSelectorState.Attached };
+
+    [Fact]
+    public async Task ReleasedChapter_ThroughRestoringUndoingAndRenaming_KeepsTheReadersWork()
+    {
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        var (path, answers) = (Path.Combine(server.Workspace, FirstChapter), Path.Combine(server.Workspace, ".answers.json"));
+        var original = File.ReadAllText(path);
+        using var release = Release.Unpack("ebbf8e6a");
+        File.Copy(release[$"workspace/{FirstChapter}"], path, overwrite: true);
+        File.Copy(Release.PathOf("ebbf8e6a.answers.json"), answers);
+        var window = await server.OpenAsync(FirstChapter);
+        var prediction = window.Text.Locator("course-text[data-key=healthy-why] .prediction");
+        await window.TrustAsync(" \n// Mine.");
+        await window.Text.Locator(".option[aria-pressed=true]").First.WaitForAsync(Attached);
+        await window.SavedAsync(FirstChapter, IsEdited);
+
+        await window.CommandAsync("Course: Restore This Cell");
+        await window.SavedAsync(FirstChapter, notebook => !IsEdited(notebook));
+        await window.Button("Undo").ClickAsync();
+        await window.SavedAsync(FirstChapter, IsEdited);
+
+        await window.CommandAsync("Course: Start This Chapter Over");
+        await prediction.Locator("button").First.WaitForAsync(Attached);
+        Assert.Equal(original, File.ReadAllText(path));
+        await window.CommandAsync("Course: Undo Starting Over");
+        await prediction.GetByText("Correct.").WaitForAsync(Attached);
+        await window.SavedAsync(FirstChapter, IsEdited);
+
+        await window.Row(FirstChapter).ClickAsync();
+        await window.Page.Keyboard.PressAsync("F2");
+        await window.Page.Locator(".explorer-item input").FillAsync("mine.ipynb");
+        await window.Page.Keyboard.PressAsync("Enter");
+        await window.UntilAsync(() => File.ReadAllText(answers).Contains("mine.ipynb"));
+        await window.Page.Locator(".tab.active", new() { HasText = "mine.ipynb" }).WaitForAsync();
+        await prediction.GetByText("Correct.").WaitForAsync(Attached);
+
+        static bool IsEdited(NotebookDocument notebook) => notebook.Cells.Any(cell => cell.Source.Contains("// Mine."));
+    }
+
+    [Fact]
+    public async Task Chapter_WhenSteppedThrough_ShowsResultsDefinitionsAndWholeExplanations()
+    {
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        var window = await server.OpenAsync(FirstChapter);
+        await window.TrustAsync();
+
+        await window.PressAtAsync("DrawCart(", "Shift+Enter");
+        var picture = window.Text.Locator("diagram-view:has(img[alt^='Bob reads the cart during'])");
+        await window.UntilAsync(async () => await picture.BoundingBoxAsync() is { Y: > 110 and < 400 });
+        await window.PressAtAsync("DrawCart(", "F12", -1);
+        await window.Line("Diagram DrawCart").WaitForAsync();
+        await window.PressAtAsync("Simulation BuildShop", "F12", -1);
+        await window.Line("class Simulation").WaitForAsync();
+        await window.Page.Keyboard.TypeAsync("x");
+        await window.Page.GetByText("read-only editor").First.WaitForAsync(Attached);
+
+        await window.OpenFileAsync("01-fallacies.ipynb");
+        await (await window.ScrollToAsync(window.Text.Locator(".prediction button").First)).ClickAsync();
+        var saved = await window.SavedAsync("01-fallacies.ipynb", notebook => notebook.Cells
+            .SkipWhile(cell => !cell.Metadata.ContainsKey("answer")).Where(cell => cell.Kind == CellKind.Code)
+            .Take(2).All(cell => !cell.Outputs.IsEmpty));
+        Assert.Single(saved.Cells, cell => cell.Metadata.ContainsKey("answer") && !cell.Outputs.IsEmpty);
+    }
+
+    [Fact]
+    public async Task NewNotebookAndTicket_NeedNoSetup()
+    {
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        var window = await server.OpenAsync(FirstChapter);
+        var (page, keys) = (window.Page, window.Page.Keyboard);
+        await window.TrustAsync();
+
+        await (await window.ScrollToAsync(window.Text.GetByRole(AriaRole.Link, new() { Name = "fix the shop" }).First, -1)).ClickAsync();
+        await window.Text.GetByRole(AriaRole.Link, new() { Name = "charged twice" }).First.ClickAsync();
+        await window.Text.Locator("details:not([open])", new() { HasText = "Idempotency-Key" }).First.WaitForAsync();
+
+        await window.CommandAsync("View: Close All Editors");
+        await window.CommandAsync("New Jupyter Notebook");
+        await page.Locator(".cell-status-item", new() { HasText = "Python" }).WaitForAsync();
+        await window.RunInsteadAsync(page.Locator(".notebookOverlay .view-line").Last, "6 * 7");
+        await window.Text.GetByText("42").WaitForAsync();
+        await keys.PressAsync("Control+s");
+        await window.Button("OK").And(page.Locator(".quick-input-widget *")).ClickAsync();
+        await window.UntilAsync(() => File.Exists(Path.Combine(server.Workspace, "Untitled-1.ipynb")));
+        var saved = await window.SavedAsync("Untitled-1.ipynb", notebook => notebook.Cells is [{ Outputs: [ResultOutput] }]);
+        Assert.Equal("fundamentals-csharp", (string?)saved.Metadata["kernelspec"]!["name"]);
+        saved.RequireCSharp();
+
+        await window.CommandAsync("Focus on Course View");
+        await window.Row("Chapters").ClickAsync();
+        await window.Row("The shop").ClickAsync();
+        await window.Row("charged twice").HoverAsync();
+        await window.Button("Run Ticket's Tests").ClickAsync();
+        await window.UntilAsync(() => Directory.Exists(Path.Combine(server.Workspace, "shop", "Incidents", "obj")));
+    }
+}

@@ -1,0 +1,50 @@
+using Fundamentals.Cli.Editor;
+using Fundamentals.Cli.Running;
+
+namespace Fundamentals.Cli.Tests.Editor;
+
+[Collection(CliInProcess.Collection)]
+[Trait("Runs", "InCi")]
+public sealed class EditorProgramTests : IDisposable
+{
+    private readonly TemporaryFolder _folder = new();
+
+    [Fact]
+    public async Task Install_Twice_InstallsOnce()
+    {
+        var editor = WriteEditor("echo fundamentals.course@1.2.3 >>installed");
+
+        await editor.InstallAsync(_folder.Path, TestContext.Current.CancellationToken);
+        await editor.InstallAsync(_folder.Path, TestContext.Current.CancellationToken);
+
+        Assert.Equal("fundamentals.course@1.2.34\nfundamentals.course@1.2.3\n", _folder.Read("installed"));
+    }
+
+    [Theory]
+    [InlineData("exit 0", "didn't install")]
+    [InlineData("exit 3", "code 3")]
+    public async Task Install_ThatLeavesAnotherVersion_SaysHowToFinishByHand(string install, string problem)
+    {
+        var editor = WriteEditor(install);
+
+        var failure = await Assert.ThrowsAsync<UserException>(
+            () => editor.InstallAsync(_folder.Path, TestContext.Current.CancellationToken));
+
+        Assert.Contains(problem, failure.Message);
+        Assert.Contains("Install Extension VSIX", failure.Message);
+    }
+
+    public void Dispose() => _folder.Dispose();
+
+    private EditorProgram WriteEditor(string install)
+    {
+        _folder.Write(".fundamentals/editor/version.txt", "1.2.3");
+        _folder.Write("installed", "fundamentals.course@1.2.34\n");
+        var script = _folder.Write("code", $"#!/bin/sh\n[ $1 = --install-extension ] || exec cat installed\n{install}\n");
+        if (OperatingSystem.IsWindows())
+            Assert.Skip("The editor is a shell script.");
+        else
+            File.SetUnixFileMode(script, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        return new(script);
+    }
+}
