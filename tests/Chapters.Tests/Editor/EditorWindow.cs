@@ -48,14 +48,14 @@ internal sealed class EditorWindow(IPage page, string workspace)
     public async Task CommandAsync(string name)
     {
         await page.Keyboard.PressAsync("F1");
-        await page.Locator(".quick-input-widget input").FillAsync($">{name}");
+        await page.Locator(".quick-input-box input").FillAsync($">{name}");
         await page.Locator(".quick-input-list .monaco-list-row", new() { HasText = name }).First.ClickAsync();
     }
 
     public async Task OpenFileAsync(string name)
     {
         await CommandAsync("Go to File...");
-        await page.Locator(".quick-input-widget input").FillAsync(name);
+        await page.Locator(".quick-input-box input").FillAsync(name);
         await page.Locator(".quick-input-list .monaco-list-row", new() { HasText = Path.GetFileName(name) }).First.ClickAsync();
         await page.Locator(".tab.active", new() { HasText = Path.GetFileName(name) }).WaitForAsync();
     }

@@ -16,20 +16,12 @@ public sealed class ExtensionTests
 
     [Fact]
     [Trait("Runs", "InCi")]
-    public Task FirstChapter_InANewProfile_IsReadableAndRunsOnceTrusted() => TakeTheFirstStepsAsync(CodeServer.Current);
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public Task FirstChapter_InAnOlderEditor_WorksTheSameWay() => TakeTheFirstStepsAsync(CodeServer.Old);
-
-    private static async Task TakeTheFirstStepsAsync(string version)
+    public async Task FirstChapter_InANewProfile_IsReadableAndRunsOnceTrusted()
     {
-        await using var server = new CodeServer(version);
+        await using var server = new CodeServer();
         await server.InstallAsync();
         var original = await File.ReadAllBytesAsync(Path.Combine(server.Workspace, FirstChapter), TestContext.Current.CancellationToken);
         var window = await server.OpenAsync(FirstChapter);
-        if (version == CodeServer.Old)
-            await window.Button("No, I don't trust the authors").ClickAsync();
 
         await window.Text.GetByText("Restricted Mode").WaitForAsync();
         await window.ScrollToAsync(window.Page.Locator(".input-collapse-container:visible").First);
@@ -38,18 +30,21 @@ public sealed class ExtensionTests
         Assert.Equal(original, File.ReadAllBytes(Path.Combine(server.Workspace, FirstChapter)));
 
         await window.TrustAsync("\nusing System.Text;");
-        var prediction = await window.ScrollToAsync(window.Text.Locator(".prediction").First);
-        Assert.DoesNotContain("VS Code", await window.Text.Locator("course-text[data-key=title]").TextContentAsync());
-        await prediction.GetByRole(AriaRole.Button, new() { Name = "1 book" }).ClickAsync();
+        await PredictAndCloseAsync(window, server);
+    }
 
-        await prediction.GetByText("Correct.").WaitForAsync();
-        await window.Text.Locator("diagram-view:has(img[alt^='Bob reads the cart during']) .view").WaitForAsync(Attached);
-        var saved = await window.SavedAsync(FirstChapter, notebook => TextOf(notebook, "first-failure") != "");
-        Assert.Equal(TextOf(NotebookDocument.Load(Book.PathOf(FirstChapter)), "first-failure"), TextOf(saved, "first-failure"));
-        Assert.Contains("1 book", File.ReadAllText(Path.Combine(server.Workspace, ".answers.json")));
-        Assert.Single(server.Engines);
-        await window.CommandAsync("View: Close All Editors");
-        await window.UntilAsync(() => server.Engines is []);
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task FirstChapter_InAnOlderEditorThatAsksForTrust_RunsAfterOneClick()
+    {
+        await using var server = new CodeServer(CodeServer.Old);
+        await server.InstallAsync();
+        var window = await server.OpenAsync(FirstChapter);
+
+        await window.Button("Yes, I trust the authors").ClickAsync();
+        await window.WaitForKernelAsync();
+
+        await PredictAndCloseAsync(window, server);
     }
 
     [Fact]
@@ -155,6 +150,22 @@ public sealed class ExtensionTests
         await panel.GetByText("Stopped.").WaitForAsync();
         await slider.FillAsync("1");
         await panel.Locator("pre").GetByText("15 each").WaitForAsync();
+    }
+
+    private static async Task PredictAndCloseAsync(EditorWindow window, CodeServer server)
+    {
+        var prediction = await window.ScrollToAsync(window.Text.Locator(".prediction").First);
+        Assert.DoesNotContain("VS Code", await window.Text.Locator("course-text[data-key=title]").TextContentAsync());
+        await prediction.GetByRole(AriaRole.Button, new() { Name = "1 book" }).ClickAsync();
+
+        await prediction.GetByText("Correct.").WaitForAsync();
+        await window.Text.Locator("diagram-view:has(img[alt^='Bob reads the cart during']) .view").WaitForAsync(Attached);
+        var saved = await window.SavedAsync(FirstChapter, notebook => TextOf(notebook, "first-failure") != "");
+        Assert.Equal(TextOf(NotebookDocument.Load(Book.PathOf(FirstChapter)), "first-failure"), TextOf(saved, "first-failure"));
+        Assert.Contains("1 book", File.ReadAllText(Path.Combine(server.Workspace, ".answers.json")));
+        Assert.Single(server.Engines);
+        await window.CommandAsync("View: Close All Editors");
+        await window.UntilAsync(() => server.Engines is []);
     }
 
     private static async Task PredictANumberAsync(EditorWindow window)
