@@ -70,7 +70,8 @@ internal sealed class LeaseRun(ILeaseCache cache)
         {
             var seen = $"the lookup returned \"{value}\" while the database had \"{key.Value}\"";
             if (!key.Filled.Contains(value))
-                return new(seen, "Your cache returned a value that this key never had. Return null on a miss.");
+                return new(seen, "Your cache returned a value that this key never had in this run. A new cache must "
+                    + "start empty, keep its keys apart and return null on a miss.");
             return value == key.Value ? null : new(seen, ExplainStale(key));
         }
 

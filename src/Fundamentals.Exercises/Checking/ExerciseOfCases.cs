@@ -44,6 +44,10 @@ internal sealed class Exercise<TAnswer, TCase, TResult>(string id, string title,
     /// <summary>Gets what is said of a wrong answer that no known mistake explains, where no <see cref="Finding"/> says it.</summary>
     public string WhenWrong { get; init; } = "That is not the expected result.";
 
+    /// <summary>Gets a function that says where a wrong result first differs, or returns null.</summary>
+    public Func<Attempt<TCase, TResult>, string?> Difference { get; init; } =
+        attempt => Results.FirstDifference(attempt.Value, attempt.Right);
+
     /// <summary>Gets the known mistakes. The first that explains the attempts is named.</summary>
     public IReadOnlyList<Mistake<TCase, TResult>> Mistakes { get; init; } = [];
 
@@ -84,7 +88,20 @@ internal sealed class Exercise<TAnswer, TCase, TResult>(string id, string title,
 
         return attempts.TrueForAll(attempt => attempt.IsRight)
             ? new CheckResult(Id, Title, CheckStatus.Solved, $"{(attempts.Count == 1 ? "Correct." : $"Passed all {attempts.Count} test cases.")} {WhenSolved}")
-            : Explain(attempts);
+            : ExplainUnrepeatable(answer, attempts, thread) ?? Explain(attempts);
+    }
+
+    // State left over from earlier cases can look like any other mistake, so a wrong answer repeats a case it passed.
+    private CheckResult? ExplainUnrepeatable(
+        TAnswer answer, List<Attempt<TCase, TResult>> attempts, AnswerThread? thread)
+    {
+        if (!attempts[0].IsRight || attempts[^1].IsEndless)
+            return null;
+        return Try(answer, attempts[0].Case, thread) is { IsRight: false, IsEndless: false } again
+            ? Report(again, "Your code passed this case once, but failed it when the check repeated it. Unless it uses "
+                + "random numbers or the clock, it keeps state between runs. Look for a static field, or a variable "
+                + "declared outside your function or class.")
+            : null;
     }
 
     /// <summary>Tries the answer on a case; null if the stub is still in place.</summary>
@@ -126,8 +143,16 @@ internal sealed class Exercise<TAnswer, TCase, TResult>(string id, string title,
 
         // Of what never returned anything, the exception is all there is to say.
         var known = attempts.TrueForAll(attempt => attempt.Threw) ? null : MistakeIn(attempts);
+        return Report(wrong, known is null ? MessageFor(wrong) : WithDifference(known.Message, wrong));
+    }
+
+    private string WithDifference(string message, Attempt<TCase, TResult> wrong) =>
+        wrong.HasValue && Difference(wrong) is { } difference ? $"{message} {difference}" : message;
+
+    private CheckResult Report(Attempt<TCase, TResult> wrong, string message)
+    {
         var counterexample = (wrong.Value as Finding)?.Counterexample;
-        return new CheckResult(Id, Title, CheckStatus.Wrong, known?.Message ?? MessageFor(wrong))
+        return new CheckResult(Id, Title, CheckStatus.Wrong, message)
         {
             Tried = counterexample?.Tried ?? Describe(wrong.Case),
             Expected = counterexample?.Expected ?? Write(wrong.Right),
@@ -152,7 +177,8 @@ internal sealed class Exercise<TAnswer, TCase, TResult>(string id, string title,
         { Error: { } error } => $"Your function threw {error.GetType().Name} instead of returning: {error.Message}",
         { Value: Finding { Mistake: { } mistake } } => mistake,
         { Value: null } when !MayBeNull => "Your function returned null.",
-        _ => WhenWrong,
+        { Changed: { } name } => $"Your function modifies {name}, which belongs to the caller. Work on a copy.",
+        _ => WithDifference(WhenWrong, wrong),
     };
 
     private string Written(Attempt<TCase, TResult> attempt) => attempt switch

@@ -24,6 +24,22 @@ internal static class Results
         _ => Equals(got, right),
     };
 
+    /// <summary>Says where two lists first differ, or returns null if they are too short to need that.</summary>
+    public static string? FirstDifference(object? got, object? right)
+    {
+        const int obviousLength = 2;
+        if (got is not IList { Count: > 0 } items || right is not IEnumerable others)
+            return null;
+        var expected = others.Cast<object?>().ToList();
+        var index = items.Cast<object?>().Zip(expected, AreSame).TakeWhile(isSame => isSame).Count();
+        var length = Math.Max(items.Count, expected.Count);
+        return length <= obviousLength || index == length
+            ? null
+            : $"The first difference is at index {index}: expected {ItemOf(expected)}, got {ItemOf(items)}.";
+
+        string ItemOf(IList list) => index < list.Count ? Write(list[index]) : "nothing";
+    }
+
     /// <summary>Writes a result as one would write it in C#.</summary>
     public static string Write(object? result) => result switch
     {

@@ -66,8 +66,9 @@ internal static class LamportStamps
             new("Your function reads the sender's counter when the message arrives, but the sender may have moved on "
                 + "since. A message carries the timestamp of the event that sent it, the one at index SentAt.",
                 StampBySendersCounter),
-            new("Your function forgets a message once one node has received it. One event can send to several nodes, "
-                + "as each write in the chapter does, so keep every event's timestamp.")
+            new("Your function fails only on the chapter's run, in which one event sends to several nodes. Check "
+                + "that it keeps a message's timestamp after one node has received it, and that it works for any "
+                + "node names.")
                 { OnlyWhere = attempt => attempt.Case == Story },
             new("Your timestamps are 1 too low everywhere. Increment the counter before you use it, so that the first "
                 + "timestamp is 1.",

@@ -38,7 +38,8 @@ internal static class VotingRule
 
     private static Finding Run(LearnersVote rules, ulong seed)
     {
-        var isElected = rules.MayVote(null, "ann", Short, Short);
+        var mustBeAhead = !rules.MayVote(null, "ann", Short, Short)
+            && rules.MayVote(null, "ann", new LogPosition(Short.Index + 1, Short.Term + 1), Short);
         RaftRun? run = null;
         if (ReturningMachine.Failure(() => run = (Trial with { Rules = rules }).Run(Trial.Generate(seed), trace: false)) is { } failure)
             throw failure.InnerException ?? failure;
@@ -46,7 +47,7 @@ internal static class VotingRule
             return new(violation, WhatIsWrong(rules)) { IsEnough = true };
         return run.Store.History.Operations.Any(operation => operation.Outcome == Outcome.Ok)
             ? new Finding(Expected)
-            : new("no request succeeded", isElected
+            : new("no request succeeded", !mustBeAhead
                 ? "Your rule never elected a leader. A node that hasn't voted in this term has to vote for a "
                     + "candidate whose log is at least as up-to-date as its own."
                 : "Your rule can't elect a leader when all logs are identical, as they are at startup. The candidate "
@@ -59,6 +60,9 @@ internal static class VotingRule
         if (rules.MayVote("bob", "ann", Short, Short) || rules.MayVote("bob", "ann", laterTerm, Short))
             return "Your rule lets a node vote for two candidates in one term. Both can then win a majority, which "
                 + "gives the term two leaders.";
+        if (rules.MayVote(null, "ann", new LogPosition(Short.Index - 1, Short.Term - 1), Short))
+            return "Your rule votes for a candidate whose log is shorter and whose last term is older, which can lose "
+                + "committed entries. The candidate's log must be at least as up-to-date as the voter's.";
         if (rules.MayVote(null, "ann", new LogPosition(Short.Index + 2, Short.Term - 1), Short))
             return "Your rule lets a longer log win over a later term. A partitioned leader can build up a long log of "
                 + "uncommitted entries, so compare the terms first.";

@@ -25,8 +25,8 @@ internal static class BackInTime
             + "client, in history order.",
         Mistakes =
         [
-            new("Your function finds nothing in any history. Output is an object, so convert it before you compare: "
-                + "(long?)read.Output ?? 0.",
+            new("Your function finds nothing in any history. Check that it saves the highest version that each "
+                + "client has read, and that it compares numbers: (long?)read.Output ?? 0.",
                 _ => []),
             new("Your function returns every read of null. A null is a violation only if the same client has already "
                 + "read a version of that key.",

@@ -91,8 +91,8 @@ internal sealed class ReadWatch(Trace trace, Func<StoreClient, string, long, Tas
                 + "write. Someone else may have written since, so accept any version that is at least writtenVersion.";
         if (isNearEnough && primary.Count > 0)
             return "Your function calls the primary even though the local replica has the client's last write. An "
-                + "equal version is fresh enough, and a client that hasn't written can accept any value. Compare "
-                + "numbers, because as a string \"10\" comes before \"9\".";
+                + "equal version is fresh enough, and a client that hasn't written can accept any value."
+                + AdviseOnTextOrder(asked[0].Value, written);
         if (failure is not null && asked.TrueForAll(ask => ask.IsAnswered))
             return "Your function throws even though every request it made succeeded.";
         if (value is not null && !asked.Exists(ask => ask.Value == value))
@@ -102,12 +102,13 @@ internal sealed class ReadWatch(Trace trace, Func<StoreClient, string, long, Tas
                 + "the exception propagate.";
         if (failure is null && VersionOf(value) < written && (asked[0].IsAnswered || primary.Count > 0))
         {
+            if (primary.Exists(ask => ask.IsAnswered))
+                return "Your function reads from the primary but ignores the result. Return the primary's response.";
             return primary.Exists(ask => !ask.IsAnswered)
                 ? "Your function returns a stale version when the primary is unavailable. The user would think that "
                     + "their change was lost, so let the exception propagate."
                 : "Your function returns a version older than what the client has written. Fall back to the primary "
-                    + "when the local replica is stale. Compare with long.Parse(value ?? \"0\"), because as a string "
-                    + "\"10\" comes before \"9\".";
+                    + "when the local replica is stale." + AdviseOnTextOrder(value, written);
         }
 
         if (!isNearEnough && primary.Count == 0)
@@ -118,6 +119,11 @@ internal sealed class ReadWatch(Trace trace, Func<StoreClient, string, long, Tas
             ? "Your function returns a value that no replica returned."
             : null;
     }
+
+    private static string AdviseOnTextOrder(string? value, long written) =>
+        value is not null && (string.CompareOrdinal(value, $"{written}") < 0) != (VersionOf(value) < written)
+            ? " Compare with long.Parse(value ?? \"0\"), because as a string \"10\" comes before \"9\"."
+            : "";
 
     private static long VersionOf(string? value) => long.TryParse(value, out var version) ? version : 0;
 }

@@ -32,14 +32,15 @@ internal static class Separation
         Mistakes =
         [
             .. AnyHistory,
-            new("Your history is linearizable because its operations overlap, so they can take effect in either order. "
-                + "Make one finish strictly before the other starts.")
+            new("Your history is linearizable. Some of its operations overlap, so they can take effect in either "
+                + "order. You need a read that starts strictly after a write has finished, and still misses it.")
                 { When = On(history => Breaks(history, "sequential") is false && Breaks(history, "linearizable") is false && history.Operations.Any(one => history.Operations.Any(other => one.Index < other.Index && !one.Precedes(other)))) },
             new("Your history is linearizable, because the real-time order explains every result. You need a stale "
                 + "read.")
                 { When = On(history => Breaks(history, "linearizable") is false) },
-            new("Your history is not even sequentially consistent. A client misses its own write or sees a value go "
-                + "backward, which contradicts its program order. Use a different client for the read.")
+            new("Your history is not even sequentially consistent. No single order explains what every client saw, "
+                + "as when a client misses its own write or sees a value go backward. Use a different client for the "
+                + "read.")
                 { When = On(history => Breaks(history, "sequential") is true) },
             new("Your history separates the two models, but it's not the smallest one that does. Two operations are "
                 + "enough.")

@@ -22,7 +22,8 @@ internal sealed record ServiceTarget(ShopService Service, Never Invariants, Shop
         var advice = (run.WorstViolation?.Kind, design.Replication) switch
         {
             (null, _) => null,
-            (Never.ChargeTwice, _) => "Payments get repeated, so the provider needs a way to tell.",
+            (Never.ChargeTwice, _) when !design.IdempotencyKey =>
+                "Payments get repeated, so the provider needs a way to tell.",
             (Never.ReadStale, _) => "Caches, local replicas and queued writes all allow stale reads.",
             (Never.ChargeWithoutRecord, _) when !design.RecordFirst =>
                 "The card is charged before anything durable says so, and then nothing can finish the order."
@@ -36,8 +37,11 @@ internal sealed record ServiceTarget(ShopService Service, Never Invariants, Shop
                 + (run.Service == ShopService.Feed ? $" {Formerly}it tried no partition." : ""),
             (_, ReplicationMode.MultiLeader) => "Last-writer-wins discards one of two concurrent writes."
                 + (run.Service == ShopService.Feed ? $" {Formerly}it tried no partition." : ""),
-            (_, ReplicationMode.Crdt) => "A CRDT keeps every write, but two regions can each sell the last unit.",
-            _ => "QueueWrites confirms a reservation before the database has checked that a unit is left.",
+            (Never.Oversell, ReplicationMode.Crdt) =>
+                "A CRDT keeps every write, but two regions can each sell the last unit.",
+            _ when design.HasQueue && run.Service == ShopService.Stock =>
+                "QueueWrites confirms a reservation before the database has checked that a unit is left.",
+            _ => $"That happens during ShopIncident.{run.Incident}.",
         };
         return advice is null ? null : $"{run.Service} is unsafe: {run.WorstViolation!.Description}. {advice}";
     }
@@ -77,6 +81,9 @@ internal sealed record ServiceTarget(ShopService Service, Never Invariants, Shop
         { HasCache: false } when Service == ShopService.Feed => "The databases can't serve the feed without a cache.",
         { Reads: ReadFrom.Leader } when Incident != ShopIncident.ReadOnlyLedger =>
             "Every read depends on one database. Could a replica in each region serve them?",
+        { Retries: > 0 } when design.Backoff > TimeSpan.Zero =>
+            "Your retries and backoff aren't enough. Check whether they outlast the incident, and whether a retry can "
+            + "reach a database that is able to serve it.",
         _ => "Give a failed attempt more chances before the deadline, with retries and a backoff.",
     };
 }

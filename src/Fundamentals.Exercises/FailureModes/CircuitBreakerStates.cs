@@ -35,8 +35,24 @@ internal static class CircuitBreakerStates
         WhenSolved = "Two variables cover all three states. While the breaker is open, callers fail fast and the "
             + "dependency receives only one trial call every 10 s, which gives it time to recover.",
         WhenWrong = "Your breaker allows or rejects the wrong calls.",
+        Difference = attempt => FirstWrongCall(attempt.Case, attempt.Value!, attempt.Right),
         Mistakes = Mistakes(),
     };
+
+    private static string? FirstWrongCall(
+        IReadOnlyList<(double Second, bool Works)> calls, IReadOnlyList<bool> got, IReadOnlyList<bool> right)
+    {
+        var index = got.Zip(right).TakeWhile(pair => pair.First == pair.Second).Count();
+        if (got.Count != right.Count || index == right.Count)
+            return null;
+        var failures = calls.Take(index).Where((_, i) => right[i]).Reverse().TakeWhile(call => !call.Works).ToList();
+        var rules = new Rules();
+        var reason = failures.Count < rules.Limit
+            ? $"the breaker is closed, with a failure count of {failures.Count}"
+            : $"the failure at {failures[0].Second:0.##} s opened the breaker for {rules.Rest} s";
+        return $"The first difference is call {index + 1}, at {calls[index].Second:0.##} s, which should be "
+            + $"{(right[index] ? "allowed" : "rejected")}: {reason}.";
+    }
 
     private static Mistake<IReadOnlyList<(double Second, bool Works)>, IReadOnlyList<bool>>[] Mistakes() =>
     [
@@ -50,6 +66,9 @@ internal static class CircuitBreakerStates
         new("Your breaker counts all failures. Only 3 consecutive failures should open it, so reset the "
             + "count after a success.",
             calls => new Rules { IsInARow = false }.Of(calls)),
+        new("Your breaker reopens on the first failure after a successful trial call. That success should close it "
+            + "and reset the count.",
+            calls => new Rules { ResetsAfterTrial = false }.Of(calls)),
         new("Your breaker needs another 3 failures to reopen. When it is half-open, one failed trial call "
             + "should reopen it.",
             calls => new Rules { ForgetsWhenItOpens = true }.Of(calls)),
@@ -82,7 +101,7 @@ internal static class CircuitBreakerStates
             calls => new Rules { Rest = double.PositiveInfinity }.Of(calls)),
         new("Your function returns the wrong number of results. Return one result per call, including "
             + "rejected calls.")
-            { OnlyWhere = attempt => attempt.Value?.Count != attempt.Right.Count },
+            { OnlyWhere = attempt => attempt.Value is { } results && results.Count != attempt.Right.Count },
     ];
 
     /// <summary>Reads calls as in <c>0+ 1.5-</c>: one that works at 0 s, and one that fails at 1.5 s.</summary>
@@ -111,6 +130,8 @@ internal static class CircuitBreakerStates
 
         public bool IsInARow { get; init; } = true;
 
+        public bool ResetsAfterTrial { get; init; } = true;
+
         public bool ForgetsWhenItOpens { get; init; }
 
         public bool LearnsFromAll { get; init; }
@@ -135,7 +156,8 @@ internal static class CircuitBreakerStates
                     return false;
                 if (call.Works)
                 {
-                    (failures, until) = (IsInARow ? 0 : failures, double.NegativeInfinity);
+                    var resets = IsInARow && (ResetsAfterTrial || failures < Limit);
+                    (failures, until) = (resets ? 0 : failures, double.NegativeInfinity);
                     return passes;
                 }
 

@@ -37,8 +37,8 @@ internal static class TolerantReader
 
     private static Mistake<OrderMessage, OrderPlaced?>[] Mistakes =>
     [
-        new("Your function throws on a price that is too large for an int. Return null, because a message that "
-            + "crashes its consumer can be redelivered forever.")
+        new("Your function throws on a price that is too large for an int or has a fraction of a cent. Return null, "
+            + "because a message that crashes its consumer can be redelivered forever.")
             { OnlyWhere = attempt => attempt.Threw && attempt.Case.IsBeyondCents },
         new("Your function falls back to cents when a complete total isn't a price that Cents can represent. That "
             + "guesses the price, and perhaps the currency. Return null.")
@@ -51,8 +51,8 @@ internal static class TolerantReader
         new("Your function uses a default for a missing field, such as 0 for the price, which silently makes the "
             + "order free. Use nullable properties, and return null if a required field is missing.")
             { When = attempts => attempts.Any(FillsIn) && attempts.All(attempt => attempt.IsRight || FillsIn(attempt) || (attempt.Threw && (!attempt.Case.IsJson || attempt.Case.Unusual is not null))) },
-        new("Your function returns null for every message. System.Text.Json is case-sensitive by default, so pass "
-            + "JsonSerializerOptions.Web to match order to Order.")
+        new("Your function returns null for every message. Check that your names match the JSON. System.Text.Json is "
+            + "case-sensitive by default, and needs JsonSerializerOptions.Web to match order to Order.")
             { When = attempts => attempts.All(attempt => attempt is { Error: null, Value: null }) },
         new("Your function reads version 1 only.",
             one => one.FirstVersion),

@@ -21,6 +21,12 @@ internal static class WaitForQuorum
         Ask = (answer, calls, _) => Judge(QuorumRun.Play(answer, calls), calls),
         Right = calls => new Finding($"{calls.Expected()}"),
         WhenSolved = "A request now succeeds whenever a quorum is healthy, and fails as soon as it can't be.",
+        Mistakes =
+        [
+            new("Your method throws the wrong type of exception. Throw UnavailableException as soon as a quorum is "
+                + "impossible.")
+                { OnlyWhere = attempt => attempt.Threw && attempt.Case.Expected().Result == QuorumOutcome.NoQuorum },
+        ],
     };
 
     // The first failing case is reported, so ties and equal responses come last. Only they can explain a failure there.
@@ -71,6 +77,9 @@ internal static class WaitForQuorum
             (QuorumOutcome.CallCanceled, _) =>
                 "One canceled call fails the whole request. An HttpClient call that times out is canceled, so "
                 + "IsFaulted is false and await throws TaskCanceledException. Check IsCompletedSuccessfully.",
+            _ when calls.IsCountedTwice(got) =>
+                "Your method counts one call's response more than once. Task.WhenAny keeps returning a finished call "
+                + "until you remove it from the list.",
             _ when calls.HasTie =>
                 "Your method miscounts calls that end at the same moment. Several may have ended by the time your code "
                 + "resumes, so count each of them once, and return exactly as many responses as the quorum.",
@@ -87,7 +96,8 @@ internal static class WaitForQuorum
             _ when got.At > expected.At =>
                 "Your method waits longer than it has to. Take the responses in the order in which they arrive, and "
                 + "return at the one that completes the quorum.",
-            _ => "Return the first responses to arrive, as many as the quorum. A failed call doesn't count as one.",
+            _ => "Return the first responses to arrive, as many as the quorum."
+                + (calls.Calls.Any(call => call.How != CallEnd.Response) ? " A failed call doesn't count as one." : ""),
         };
 }
 
@@ -133,6 +143,9 @@ internal sealed record QuorumCalls(IReadOnlyList<QuorumCall> Calls, int Quorum)
     public bool HasTie => Calls.DistinctBy(call => call.EndsAtMs).Count() < Calls.Count;
 
     public bool HasEqualResponses => Calls.DistinctBy(call => call.Response).Count() < Calls.Count;
+
+    public bool IsCountedTwice(QuorumOutcome got) => !HasEqualResponses
+        && Calls.Any(call => got.Responses?.Count(response => response == call.Response) > 1);
 
     public QuorumOutcome Expected()
     {

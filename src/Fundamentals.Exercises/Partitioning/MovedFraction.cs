@@ -52,8 +52,8 @@ internal static class MovedFraction
             new("Your function returns the same for modulo and for the ring. On a ring only the new node gains "
                 + "keys, while modulo hashing also moves keys between existing nodes.")
                 { When = attempts => attempts.GroupBy(a => a.Case.Nodes).All(Attempts.AreAlike) },
-            new("Your function ignores the number of nodes. Return a formula in terms of nodes rather than the "
-                + "value measured for four nodes.")
+            new("Your function ignores the number of nodes for the ring, for modulo hashing or for both. Return a "
+                + "formula in terms of nodes, and check it for integer division.")
                 { When = attempts => attempts.GroupBy(a => a.Case.OnRing).Any(Attempts.AreAlike) },
             new("Your results scatter around the expected values, as if they were sampled. Return an exact "
                 + "formula, not a measurement.")

@@ -45,10 +45,10 @@ internal sealed class CatchUpJudge(CatchUpRun run)
         return new(
             $"{node} did not respond to {what} within 1 s; the request was sent at {CatchUpWorld.InSeconds(at)}",
             isRead
-                ? "Your store keeps a reader waiting. Serve reads from local state, because the other replica is "
-                    + "unreachable during a partition."
-                : "Your store keeps Ann waiting. Acknowledge her write immediately and replicate in the background, "
-                    + "because the other replica can't respond during a partition.");
+                ? "Your store keeps a reader waiting. Answer every read with node.Reply from local state, because "
+                    + "the other replica is unreachable during a partition."
+                : "Your store keeps Ann waiting. Acknowledge her write immediately with node.Reply, and replicate in "
+                    + "the background, because the other replica can't respond during a partition.");
     }
 
     private Finding? NoText()

@@ -55,8 +55,8 @@ internal static class FallbackRules
             new("Your function serves a cached value even though the service responded. Prefer the fresh "
                 + "response.",
                 moment => moment.Shown(part => part.CopyAge <= part.MaxAge ? "cached" : Word(part))),
-            new("Your function rejects a cached value whose age equals MaxAge. The limit is inclusive.")
-                { OnlyWhere = attempt => attempt.Case.Parts.Any(part => part.CopyAge == part.MaxAge) },
+            new("Your function rejects a cached value whose age equals MaxAge. The limit is inclusive.",
+                moment => moment.Shown(part => Word(part with { MaxAge = part.MaxAge - 1 }))),
             new("Your function fails the page whenever an essential service doesn't respond. An essential part "
                 + "can use a recent cached value or a default too.",
                 moment => moment.Parts.Any(part => part.IsEssential && !part.Answered) ? [] : moment.Shown(Word)),

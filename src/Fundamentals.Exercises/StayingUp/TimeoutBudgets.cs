@@ -61,7 +61,8 @@ internal static class TimeoutBudgets
 
     // Rounding at each level of a chain adds up to less than two milliseconds.
     private static bool IsRounded(IReadOnlyList<double>? got, IReadOnlyList<double> right) =>
-        got?.Count == right.Count && got.Zip(right, (one, other) => Math.Abs(one - other)).All(error => error < 2);
+        got?.Count == right.Count && !right.All(double.IsInteger)
+        && got.Zip(right, (one, other) => Math.Abs(one - other)).All(error => error < 2);
 
     private static IEnumerable<Chain> Drawn()
     {

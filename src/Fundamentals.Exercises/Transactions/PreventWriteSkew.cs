@@ -66,7 +66,8 @@ internal static class PreventWriteSkew
         if (Wallets.All(wallet => store[wallet] == Expected(wallet)))
             return null;
         return Wallets.All(wallet => store[wallet] == scenario.OpeningBalance(wallet))
-            ? "Your function rejects an affordable payment. One wallet may go negative, and the total may reach zero."
+            ? "Your function leaves the balances unchanged although the payment is affordable. Write the new balance "
+                + "to wallet. One wallet may go negative, and the total may reach zero."
             : "The balances are wrong. Subtract the amount from wallet, and leave the balance of otherWallet alone.";
     }
 

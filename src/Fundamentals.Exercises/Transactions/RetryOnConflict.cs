@@ -18,7 +18,14 @@ internal static class RetryOnConflict
         Ask = (answer, race, input) =>
         {
             var row = new StockRow(race.Stock, race.OtherOrders, input);
-            return Judge(race, row, answer(row, race.Copies));
+            try
+            {
+                return Judge(race, row, answer(row, race.Copies));
+            }
+            catch (StoppedException) when (ExplainVersion(row) is { } mistake)
+            {
+                return new($"no result: stopped after {row.Conflicts} conflicts", mistake) { IsEnough = true };
+            }
         },
         Right = _ => new Finding("true with the copies subtracted once, or false because too few are left"),
         MaxLooks = 1000,
@@ -41,16 +48,32 @@ internal static class RetryOnConflict
                 "Your function overwrites another customer's order, which is a lost update. Take the stock and the "
                 + "version from the same Read, and compute the new stock again on every attempt.",
             _ when row.Stock != expected => "Your function should subtract exactly the requested number of copies.",
+            _ when expected < 0 && row.SoldToOthers == 0 =>
+                "Your function sells more copies than are left. Return false if the stock is less than copies.",
             _ when expected < 0 =>
                 "Your function sells more copies than are left. Check the stock on every attempt, because another "
                 + "customer may have bought the last ones.",
-            (false, _) when unsold >= race.Copies && row.Conflicts > 0 =>
-                "Your function gives up after a conflict although enough copies are left. Read the row and try again.",
+            (false, _) when unsold >= race.Copies && row.Conflicts > 0 => ExplainVersion(row) ?? ExplainLimit(row),
             (false, _) when unsold >= race.Copies =>
                 "Your function rejects an order although enough copies are left. The stock may go down to zero.",
             _ => null,
         });
     }
+
+    private static string? ExplainVersion(StockRow row) => row switch
+    {
+        { HasSeenUnknownVersion: true } =>
+            "Your function expects a version that the row never had. Pass TryUpdate the version that Read returned.",
+        { HasSeenRejectedVersion: true } =>
+            "Your function retries with a version that was already rejected, which can never succeed. Read again "
+            + "after a conflict, inside the loop, and use the new stock and version.",
+        _ => null,
+    };
+
+    private static string ExplainLimit(StockRow row) => row.Conflicts == 1
+        ? "Your function gives up after a conflict although enough copies are left. Read the row and try again."
+        : $"Your function gives up after {row.Conflicts} attempts although enough copies are left. Remove the limit, "
+            + "because in this exercise false has to mean that too few are left.";
 
     private static IEnumerable<Race> Races()
     {
@@ -80,6 +103,7 @@ public sealed class StockRow
     private readonly Queue<int> _otherOrders;
     private readonly Input _input;
     private int _version = 1;
+    private int? _rejectedVersion;
 
     internal StockRow(int stock, IEnumerable<int> otherOrders, Input input) =>
         (Stock, _otherOrders, _input) = (stock, new(otherOrders), input);
@@ -91,6 +115,10 @@ public sealed class StockRow
     internal int Updates { get; private set; }
 
     internal int Conflicts { get; private set; }
+
+    internal bool HasSeenUnknownVersion { get; private set; }
+
+    internal bool HasSeenRejectedVersion { get; private set; }
 
     /// <summary>Returns the current stock and version.</summary>
     public (int Stock, int Version) Read()
@@ -117,6 +145,9 @@ public sealed class StockRow
         if (expectedVersion != _version)
         {
             Conflicts++;
+            HasSeenUnknownVersion |= expectedVersion < 1 || expectedVersion > _version;
+            HasSeenRejectedVersion |= expectedVersion == _rejectedVersion;
+            _rejectedVersion = expectedVersion;
             return false;
         }
 

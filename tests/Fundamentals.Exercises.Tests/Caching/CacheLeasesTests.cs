@@ -29,7 +29,7 @@ public sealed class CacheLeasesTests() : AnswerTests<Func<ILeaseCache>>(Chapter1
         ("track leases per key … b is updated", () => new NewestLease(Bug.RevokesEveryKey)),
         ("A Fill with a revoked lease must change nothing", () => new NewestLease(Bug.RejectionRevokesLease)),
         ("did not keep a value … in step 3, the lookup of a missed", () => new NewestLease(Bug.NeverStores)),
-        ("Return null on a miss", () => new NewestLease(Bug.ReturnsEmptyOnMiss)),
+        ("return null on a miss", () => new NewestLease(Bug.ReturnsEmptyOnMiss)),
         ("returned null", () => null!),
     ];
 

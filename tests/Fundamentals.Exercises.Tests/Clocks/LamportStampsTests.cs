@@ -23,7 +23,7 @@ public sealed class LamportStampsTests() : AnswerTests<Func<IReadOnlyList<NodeEv
             return events.Select(one => counters[one.Node] = 1 + Math.Max(
                 counters.GetValueOrDefault(one.Node), one.SentAt is { } sent ? counters[events[sent].Node] : 0));
         }),
-        ("can send to several nodes … tokyo receives from event 0", DeliverEachMessageOnce),
+        ("sends to several nodes … tokyo receives from event 0", DeliverEachMessageOnce),
         ("1 too low everywhere", events => Stamp(events, (mine, sent) => Math.Max(mine, sent) + 1).Select(time => time - 1)),
         ("the largest timestamp its node has seen … tried:    events = [paris, oslo receives from event 0, oslo] … expected: [1, 2, 3]", events => events.Select(_ => 7L)),
     ];

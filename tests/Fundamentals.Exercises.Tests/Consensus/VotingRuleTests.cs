@@ -18,7 +18,7 @@ public sealed class VotingRuleTests() : AnswerTests<Func<string?, string, LogPos
         ("vote for two candidates in one term", (_, _, _, _) => true),
         ("a longer log win over a later term", (votedFor, candidate, candidateLog, log) => (votedFor is null || votedFor == candidate) && candidateLog.Index >= log.Index),
         ("fewer entries than the voter", (votedFor, candidate, candidateLog, log) => (votedFor is null || votedFor == candidate) && candidateLog.Term >= log.Term),
-        ("a longer log win over a later term", (votedFor, candidate, _, _) => votedFor is null || votedFor == candidate),
+        ("last term is older", (votedFor, candidate, _, _) => votedFor is null || votedFor == candidate),
         ("The higher term wins even if that log is shorter … vote denied", (votedFor, candidate, candidateLog, log) =>
             (votedFor ?? candidate) == candidate && candidateLog.Term >= log.Term && candidateLog.Index >= log.Index),
         ("vote for two candidates in one term", (votedFor, candidate, candidateLog, log) =>
@@ -30,6 +30,9 @@ public sealed class VotingRuleTests() : AnswerTests<Func<string?, string, LogPos
             && (candidateLog.Term * 1_000_000) + candidateLog.Index >= (log.Term * 1_000_000) + log.Index),
         ("an equal log is enough … no request succeeded", (votedFor, candidate, candidateLog, log) => (votedFor is null || votedFor == candidate) && candidateLog > log),
         ("has to vote for a candidate", (votedFor, candidate, candidateLog, log) => votedFor == candidate || (log.Index > 0 && candidateLog >= log)),
+        ("hasn't voted", (votedFor, candidate, candidateLog, log) => votedFor == candidate && candidateLog >= log),
+        ("last term is older", (votedFor, candidate, candidateLog, log) =>
+            (votedFor ?? candidate) == candidate && candidateLog <= log),
     ];
 
     [Fact]

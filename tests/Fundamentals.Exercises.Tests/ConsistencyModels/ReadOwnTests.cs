@@ -87,6 +87,15 @@ public sealed class ReadOwnTests() : AnswerTests<Func<StoreClient, string, long,
                 await client.Delay(TimeSpan.FromMilliseconds(100));
             return null;
         }),
+        ("Return the primary's response", async (client, key, written) =>
+        {
+            var (local, value) = (client.Replica, await client.Read(key));
+            client.Replica = "primary";
+            if (long.Parse(value ?? "0") < written)
+                await client.Read(key);
+            client.Replica = local;
+            return value;
+        }),
     ];
 
     private static async Task<string?> Read(StoreClient client, string key, Func<string?, bool> isEnough, bool skipNear = false, Func<Exception, bool>? isCaught = null)

@@ -45,6 +45,11 @@ public sealed class CircuitBreakerStatesTests() : AnswerTests<Func<IReadOnlyList
         ("stays open forever", calls => Breaker(calls, rest: 1e9)),
         ("one result per call", calls => Breaker(calls).Where(pass => pass)),
         ("Your breaker allows or rejects the wrong calls. … expected: [true, true, true, false, false, true, true]", calls => Breaker(calls, rest: 5)),
+        ("successful trial call … call 8, at 14 s, which should be allowed … count of 1", NeverClosing),
+        ("call 5, at 4 s, which should be rejected: the failure at 3 s", calls => calls.Select(_ => true)),
+        ("call 1, at 0 s, which should be allowed", calls => calls.Select(_ => false)),
+        ("threw ArgumentOutOfRangeException", calls =>
+            calls.Count == 3 ? [true, true, true] : [calls.ToList()[99].Works]),
     ];
 
     private static IEnumerable<bool> Breaker(
@@ -72,6 +77,19 @@ public sealed class CircuitBreakerStatesTests() : AnswerTests<Func<IReadOnlyList
                 until = reopen(until);
             else if (failures >= limit && most-- > 0)
                 (until, failures) = ((round?.Invoke(second) ?? second) + rest, afterOpening?.Invoke(failures) ?? failures);
+        }
+    }
+
+    private static IEnumerable<bool> NeverClosing(IReadOnlyList<(double Second, bool Works)> calls)
+    {
+        var (failures, openUntil) = (0, 0.0);
+        foreach (var (second, works) in calls)
+        {
+            yield return second >= openUntil;
+            if (second >= openUntil && works && failures < 3)
+                failures = 0;
+            else if (second >= openUntil && !works && ++failures >= 3)
+                openUntil = second + 10;
         }
     }
 }

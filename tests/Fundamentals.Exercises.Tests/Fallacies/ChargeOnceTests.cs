@@ -120,6 +120,7 @@ public sealed class ChargeOnceTests() : AnswerTests<Func<Func<Charge, string>, I
         ("never goes idle", _ => new Restless()),
         ("returned null", _ => null!),
         ("Your function threw FormatException instead of returning: hm", Serve((_, _, _) => throw new FormatException("hm"))),
+        ("static field … not charged", Sharing([])),
     ];
 
     private static Action<INode, Message, Func<Charge, string>> ByKey(Func<Charge, string> keyOf) => Remembering(message => keyOf((Charge)message.Body));
@@ -180,5 +181,17 @@ public sealed class ChargeOnceTests() : AnswerTests<Func<Func<Charge, string>, I
         }
 
         public void TimerFired(INode node, object timer) => node.SetTimer(TimeSpan.Zero, timer);
+    }
+
+    private static Func<Func<Charge, string>, IStateMachine> Sharing(Dictionary<string, string> receipts) =>
+        pay => new SharingService(pay, receipts);
+
+    private sealed class SharingService(Func<Charge, string> pay, Dictionary<string, string> receipts) : IStateMachine
+    {
+        public void Receive(INode node, Message message)
+        {
+            var charge = (Charge)message.Body;
+            node.Reply(message, receipts[charge.Key] = receipts.GetValueOrDefault(charge.Key) ?? pay(charge));
+        }
     }
 }

@@ -59,6 +59,11 @@ public sealed class WaitForQuorumTests() : AnswerTests<Answer>(Chapter03.WaitFor
                 return [];
             }
         }),
+        ("more than once … [\"b\", \"b\"]", async (pending, quorum) =>
+            [.. Enumerable.Repeat(await await Task.WhenAny(pending), quorum)]),
+        ("Throw UnavailableException … InvalidOperationException", Loop(givesUp: (responses, pending, quorum) =>
+            responses + pending < quorum ? throw new InvalidOperationException("No quorum.") : false)),
+        ("as many as the quorum.\n", (pending, _) => Loop()(pending, 1)),
     ];
 
     private static Task<T> Never<T>() => new TaskCompletionSource<T>().Task;

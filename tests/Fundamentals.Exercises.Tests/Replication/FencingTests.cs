@@ -26,6 +26,8 @@ public sealed class FencingTests() : AnswerTests<Func<IReadOnlyList<FileWrite>, 
         ("there may be gaps", writes => writes.Select((write, i) => !Before(writes, i).Any() || write.Token - Before(writes, i).Max() is 0 or 1)),
         ("results are inverted", writes => Accept(writes).Select(accepted => !accepted)),
         ("a higher token has already been seen … writes = [menu 34, menu 33] … expected: [True, False]", writes => writes.Select((_, i) => i > 0)),
+        ("declared outside", Sharing([])),
+        ("index 2: expected False, got nothing", writes => Sharing([])(writes).Take(2)),
     ];
 
     /// <summary>The tokens with which the same file was written before.</summary>
@@ -42,4 +44,8 @@ public sealed class FencingTests() : AnswerTests<Func<IReadOnlyList<FileWrite>, 
             largest[file] = Math.Max(known, token);
         }
     }
+
+    private static Func<IReadOnlyList<FileWrite>, IEnumerable<bool>> Sharing(Dictionary<string, int> highest) =>
+        writes => writes.Select(write =>
+            write.Token == (highest[write.File] = Math.Max(write.Token, highest.GetValueOrDefault(write.File))));
 }

@@ -29,6 +29,8 @@ public sealed class TimeoutBudgetsTests() : AnswerTests<Func<double, IReadOnlyLi
             Down(budget, levels, (left, level) => Math.Floor((left - level.Work) / level.Tries))),
         ("Your function returns the wrong timeouts.", (_, _) => []),
         ("returned null", (_, _) => null!),
+        ("wrong timeouts … [279, 249]", (leftMs, levels) =>
+            levels.Select(level => Math.Max(0, (leftMs = (leftMs - level.Work) / level.Tries) - 1))),
     ];
 
     private static IEnumerable<double> Recursive(double left, IReadOnlyList<Level> levels)

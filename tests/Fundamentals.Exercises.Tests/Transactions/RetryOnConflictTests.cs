@@ -16,7 +16,8 @@ public sealed class RetryOnConflictTests()
         ("rejects an order … stock = 3, copies = 3", (row, copies) => Reserve(row, copies, stock => stock > copies)),
         ("more copies than are left", (row, copies) => Reserve(row, copies, stock => stock > 0)),
         ("gives up after a conflict", (row, copies) => Reserve(row, copies, stock => stock >= copies, attempts: 1)),
-        ("gives up after a conflict", (row, copies) => Reserve(row, copies, stock => stock >= copies, attempts: 100)),
+        ("after 100 attempts … Remove the limit", (row, copies) =>
+            Reserve(row, copies, stock => stock >= copies, attempts: 100)),
         ("exactly the requested number", (row, copies) => Reserve(row, 1, stock => stock >= copies)),
         ("more than once", (row, copies) => Recursive(row, copies) && Recursive(row, 0)),
         ("although it changed the stock", (row, copies) => !Recursive(row, copies)),
@@ -24,7 +25,11 @@ public sealed class RetryOnConflictTests()
         ("lost update", RefreshOnlyTheVersion),
         ("from the same Read", (row, copies) => row.Read().Stock is var stock
             && stock >= copies && row.TryUpdate(stock - copies, row.Read().Version)),
-        ("did not terminate", NeverReadAgain),
+        ("Read again after a conflict", NeverReadAgain),
+        ("Read again after a conflict", (row, copies) => row.Read() is var (stock, version)
+            && stock >= copies && Enumerable.Range(0, 5).Any(_ => row.TryUpdate(stock - copies, version))),
+        ("a version that the row never had", (row, copies) => row.Read() is var (stock, version)
+            && stock >= copies && row.TryUpdate(stock - copies, version + 1)),
     ];
 
     private static bool Reserve(StockRow row, int copies, Func<int, bool> isEnough, int attempts = int.MaxValue)
