@@ -12,14 +12,14 @@ internal sealed class LineStyles
     private static readonly (string Color, double Width, string[] Names)[] Meanings =
     [
         (Palette.Ink, 1.5, ["offered load", "requests", "requested", "sent", "placed"]),
-        (Palette.ColorOf(2), 3, ["goodput", "responses", "served", "succeeded", "answered in time", "paid"]),
+        (Palette.ColorOf(0), 3, ["goodput", "responses", "served", "succeeded", "answered in time", "paid"]),
         (Palette.ColorOf(4), 2, ["backlog", "queued", "waiting", "wait", "lag", "age", "dead letters"]),
         (Palette.FaultText, 2, ["errors", "failed", "lost", "timed out"]),
     ];
 
     // Widths alternate, so that neighbors differ in more than color.
     private static readonly (string Color, double Width)[] Others =
-        [(Palette.ColorOf(0), 1.5), (Palette.ColorOf(3), 3), (Palette.ColorOf(5), 1.5), (Palette.Reference, 3)];
+        [(Palette.Reference, 3), (Palette.ColorOf(3), 2), (Palette.ColorOf(2), 3), (Palette.ColorOf(5), 2)];
 
     private static readonly string[] Dashes = ["solid", "dot", "dashdot", "longdash"];
 

@@ -40,7 +40,7 @@ public sealed class DashboardRunTests
         Assert.Equal(
             [
                 "sent<br>last: <b>900</b> at y 900",
-                $"served<br><span style=\"color:{Palette.ColorOf(2)}\">■</span> last: <b>0</b> at y 0",
+                "served<br>last: <b>0</b> at y 0",
                 $"wait<br><span style=\"color:{Palette.ColorOf(4)}\">■</span> last: <b>90 ms</b> at y2 90",
             ],
             Labels(layout).Where(label => label["ay"] is not null)

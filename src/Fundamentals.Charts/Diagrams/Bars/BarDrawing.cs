@@ -11,9 +11,6 @@ internal sealed class BarDrawing(BarLayout layout)
     private const double DeadlineHeight = 18;
     private const double PointLength = 10;
 
-    private static readonly Ink BarFill = new("#d9dfe5", "#39414a");
-    private static readonly Ink GridLine = new("#e6eaee", "#2a2f34");
-
     private readonly Canvas _canvas = new(Canvas.UsualWidth);
     private double _rowHeight;
 
@@ -61,7 +58,7 @@ internal sealed class BarDrawing(BarLayout layout)
         foreach (var x in deadlines.Where(deadline => deadline.IsFault).Select(deadline => layout.X(deadline.To)))
             _canvas.Rectangle(new(x, top, Right - x, bottom - top), Hue.Fault.Fill, radius: 0);
         foreach (var (x, _) in layout.Ticks())
-            _canvas.Line(new(x, top), new(x, bottom), GridLine);
+            _canvas.Line(new(x, top), new(x, bottom), Ink.Period);
         foreach (var (index, row) in rows.Index())
         {
             var middle = top + ((index + 0.5) * _rowHeight);
@@ -128,7 +125,7 @@ internal sealed class BarDrawing(BarLayout layout)
         var (left, height) = (layout.X(bar.From), Math.Clamp(_rowHeight - 5, 15, 20));
         var box = new Box(left, y - (height / 2), Math.Max(1.5, layout.X(bar.To) - left), height);
         var line = bar.IsFault ? Hue.Fault.Line : Ink.Quiet;
-        var fill = bar.IsIdle ? Ink.Paper : bar.IsFault ? line : BarFill;
+        var fill = bar.IsIdle ? Ink.Paper : bar.IsFault ? line : Ink.Period;
         if (!layout.IsCutOff(bar))
         {
             // A solid outline underneath would show through the dashes of an idle segment.
