@@ -10,7 +10,7 @@ namespace Fundamentals.Controls;
 /// <param name="Value">The position in this run.</param>
 internal sealed record ControlInput(string Name, string Kind, string[] Options, int Start, int Value)
 {
-    /// <summary>Moves it to a label. If its range no longer has that, to the nearest number or else the start.</summary>
+    /// <summary>Moves it to a label. If that is gone, to the nearest number or else the start.</summary>
     public ControlInput MoveTo(string? label)
     {
         var position = Array.IndexOf(Options, label);

@@ -57,7 +57,7 @@ public sealed class ControlPanel
         where T : struct, INumber<T>
     {
         if (!(min <= max && T.IsFinite(min) && T.IsFinite(max)) || T.IsNaN(start))
-            throw Invalid(name, $"starts at {start}, but its range is {min} to {max}. Use finite numbers, lowest first");
+            throw Invalid(name, $"starts at {start}, but its range is {min} to {max}. Use finite min <= max");
 
         // The range may depend on another control.
         start = T.Clamp(start, min, max);

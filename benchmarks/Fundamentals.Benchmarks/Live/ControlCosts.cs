@@ -59,7 +59,7 @@ internal static class ControlCosts
     public static async Task PrintAsync(string chromium, Uri book, Uri release)
     {
         using var playwright = await Playwright.CreateAsync();
-        await using var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--disable-gpu"] });
+        await using var browser = await LaunchAsync(playwright, chromium);
         Console.WriteLine("| chapter | release's first run, s | first touch, s | ratio | warm move, ms |\n|---|--:|--:|--:|--:|");
         foreach (var (chapter, cell, released) in Experiments)
         {
@@ -74,18 +74,18 @@ internal static class ControlCosts
         }
     }
 
-    /// <summary>Prints chapter 03's warm move beside a release's, and the time of "Try all" with five replicas.</summary>
+    /// <summary>Prints chapter 03's warm move beside a release's, and times "Try all" with five replicas.</summary>
     /// <param name="chromium">The browser's executable.</param>
     /// <param name="book">The address at which <c>serve</c> is running.</param>
     /// <param name="release">The same for release ebbf8e6a.</param>
     public static async Task PrintMapAsync(string chromium, Uri book, Uri release)
     {
         using var playwright = await Playwright.CreateAsync();
-        await using var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--disable-gpu"] });
+        await using var browser = await LaunchAsync(playwright, chromium);
         var (chapter, cell, _) = Experiments[0];
         var (before, after) = await InTheBookAsync(browser, release, chapter, cell, old =>
             InTheBookAsync(browser, book, chapter, cell, current => MoveInTurnAsync(old, current)));
-        Console.WriteLine($"Median warm move: {after:F0} ms. The release's: {before:F0} ms. Ratio: {after / before:F2}");
+        Console.WriteLine($"Median warm move: {after:F0} ms. Release: {before:F0} ms. Ratio: {after / before:F2}");
         var tryAllMs = await InTheBookAsync(browser, book, chapter, cell, TryFiveReplicasAsync);
         Console.WriteLine($"Try all, 5 by 5: {tryAllMs / 1000:F2} s, or {tryAllMs / before:F0} of the release's moves");
     }
@@ -94,7 +94,7 @@ internal static class ControlCosts
     public static async Task PrintMemoryAsync(string chromium, Uri book)
     {
         using var playwright = await Playwright.CreateAsync();
-        await using var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--disable-gpu"] });
+        await using var browser = await LaunchAsync(playwright, chromium);
         var (chapter, cell, _) = Experiments[1];
         var (few, many) = await InTheBookAsync(browser, book, chapter, cell, async place =>
             (await MiBAfterAsync(place, 100), await MiBAfterAsync(place, 900)));
@@ -118,7 +118,7 @@ internal static class ControlCosts
             await File.WriteAllTextAsync(Path.Combine(workspace, $"{cell}.ipynb"), Excerpt(chapter, cell));
         await File.WriteAllTextAsync(Path.Combine(workspace, "baseline.ipynb"), Baseline());
         using var playwright = await Playwright.CreateAsync();
-        await using var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--disable-gpu"] });
+        await using var browser = await LaunchAsync(playwright, chromium);
         var window = new EditorWindow(await browser.NewPageAsync(new() { ViewportSize = new() { Width = 1360, Height = 900 } }), "");
         await window.Page.GotoAsync(editor.AbsoluteUri);
         await window.WaitForKernelAsync();
@@ -137,6 +137,9 @@ internal static class ControlCosts
             Console.WriteLine($"{chapter[..2]}: {WarmMedian(await MoveAsync(panel, 40)):F0} ms");
         }
     }
+
+    private static Task<IBrowser> LaunchAsync(IPlaywright playwright, string chromium) =>
+        playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--disable-gpu"] });
 
     // Taking turns exposes both pages to the same load on the machine. The first round starts their engines.
     private static async Task<(double, double)> MoveInTurnAsync(ILocator first, ILocator second)

@@ -32,7 +32,8 @@ test("Try all runs each untried setting once, and leaves the result alone", asyn
   await moves.set("W", 0, false);
   assert.equal(map(), "?,?,212,222");
   await moves.toggleSweep();
-  assert.deepEqual([map(), calls.join(), moves.shown.outcome!.label], ["112,out of range,212,222", "show,try,try", "212"]);
+  assert.deepEqual([map(), calls.join(), moves.shown.outcome!.label],
+    ["112,out of range,212,222", "show,try,try", "212"]);
 });
 
 test("each value of a third control has its own map", async () => {

@@ -38,7 +38,7 @@ internal sealed class Widget
     /// <summary>Gets what handles a click, or a change that the reader has made.</summary>
     public Func<Request, Task> Changed { get; init; } = static _ => Task.CompletedTask;
 
-    /// <summary>Gets the properties that differ for a page that asks for its state, as one does after a reload.</summary>
+    /// <summary>Gets the properties that change when a page asks for its state, as after a reload.</summary>
     public JsonObject Restored { get; init; } = [];
 
     public JsonNode? this[string property] => _state[property];

@@ -134,7 +134,8 @@ internal sealed class WidgetPanel(CommRequests comms, string id, JsonObject firs
     {
         _hasMetGoal |= _shown.Goal?.IsMet == true;
         var text = _shown.Goal is null || _hasMetGoal ? "Try all" : "Give up and try all";
-        _tryAll ??= comms.Add(new Widget(request, "Button", new() { ["description"] = text }) { Changed = TryAllAsync });
+        _tryAll ??= comms.Add(
+            new Widget(request, "Button", new() { ["description"] = text }) { Changed = TryAllAsync });
         _tryAll.Update(request, new() { ["description"] = text });
         return _tryAll;
     }

@@ -147,7 +147,8 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     public async Task SlowClock_AtEverySetting_IsSafeOnlyWithTheSuggestedFix(string version, int safeCount)
     {
         Assert.Contains($"`{version}`", chapter.Source("slow-clock-why"));
-        await chapter.RunAsync(chapter.Source("slow-clock").Replace("Version: clockMs", version, StringComparison.Ordinal));
+        await chapter.RunAsync(
+            chapter.Source("slow-clock").Replace("Version: clockMs", version, StringComparison.Ordinal));
 
         var slider = (await chapter.MoveAsync()).Inputs[0];
         foreach (var (index, label) in slider.Options.Index())

@@ -138,7 +138,8 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
 
         await page.RunAndWaitForResponseAsync(
             () => page.Keyboard.PressAsync("Control+s"),
-            response => response.Request.Method == "PUT" && response.Url.Contains("controls.ipynb", StringComparison.Ordinal));
+            response => response.Request.Method == "PUT"
+                && response.Url.Contains("controls.ipynb", StringComparison.Ordinal));
         await page.ReloadAsync();
         await outputs.GetByText("Run this cell again").WaitForAsync();
         Assert.Equal(0, await outputs.GetByRole(AriaRole.Slider).CountAsync());

@@ -48,7 +48,8 @@ public sealed class WidgetTests(RunningKernel kernel) : IClassFixture<RunningKer
         var tryAll = shown.Single(message =>
             message.Type == "comm_open" && $"{message.Content["data"]!["state"]!["description"]}" == "Try all");
 
-        var filled = _client.Published(Send(tryAll.Text("comm_id")!, """{"method":"custom","content":{"event":"click"}}"""));
+        var filled = _client.Published(
+            Send(tryAll.Text("comm_id")!, """{"method":"custom","content":{"event":"click"}}"""));
 
         var caption = filled.Last(message => message.Type == "update_display_data").Content["data"]!;
         Assert.Matches("✔ &lt;11.*out of range.*✔ &lt;21.*✔ &lt;22", $"{caption["text/html"]}");

@@ -41,7 +41,8 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
     [InlineData("""ui.Choice("B", new[] { "x", "y", "z" }[..a], start: "z")""", "y", "x")]
     public async Task Move_RangeDependsOnAnotherControl_KeepsTheNearestValue(string control, string label, string value)
     {
-        var shown = await ShowAsync($$"""Interact(ui => { var a = ui.Slider("A", 0, 5, start: 3); return {{control}}; });""");
+        var shown = await ShowAsync(
+            $$"""Interact(ui => { var a = ui.Slider("A", 0, 5, start: 3); return {{control}}; });""");
 
         var moved = await MoveAsync(shown, ("A", "1"), ("B", label));
 
@@ -58,7 +59,8 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
     [InlineData("0.5, 0.5, start: 2", 1, "0.5")]
     public async Task Slider_WithoutAStep_HasRoundStopsInItsRange(string arguments, int count, string first)
     {
-        var options = OptionsOf((await ShowAsync($"""Interact(ui => ui.Slider("X", {arguments}));""")).Data, 0).ToList();
+        var options =
+            OptionsOf((await ShowAsync($"""Interact(ui => ui.Slider("X", {arguments}));""")).Data, 0).ToList();
 
         Assert.Equal((count, first), (options.Count, string.Join(' ', options.Take(3))));
     }
@@ -66,7 +68,8 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
     [Fact]
     public async Task Move_OptionsThatPrintTheSame_CanEachBeChosen()
     {
-        var shown = await ShowAsync("""int[][] lists = [[1], [2]]; Interact(ui => ui.Choice("X", lists, lists[0])[0]);""");
+        var shown = await ShowAsync(
+            """int[][] lists = [[1], [2]]; Interact(ui => ui.Choice("X", lists, lists[0])[0]);""");
 
         var moved = await MoveAsync(shown, ("X", OptionsOf(shown.Data, 0).Last()));
 

@@ -32,7 +32,8 @@ export class OutcomeMap {
 
   /** How often each outcome occurs, for a screen reader. */
   get summary(): string {
-    const labels = settingsOf(this.moves.inputs).map((setting) => this.moves.outcomes.at(setting)?.label ?? "not tried");
+    const labels = settingsOf(this.moves.inputs)
+      .map((setting) => this.moves.outcomes.at(setting)?.label ?? "not tried");
     return [...new Set(labels)].map((label) => `${labels.filter((each) => each === label).length} ${label}`).join(", ");
   }
 

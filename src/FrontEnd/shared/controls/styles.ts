@@ -3,7 +3,8 @@
 /** For the outputs, which are outside the shadow root. */
 export const OUTPUT_STYLES = `
 control-panel diagram-view { zoom: var(--shrink, 1); }
-control-panel diagram-view::part(controls), control-panel diagram-view::part(player) { zoom: calc(1 / var(--shrink, 1)); }
+control-panel diagram-view::part(controls),
+control-panel diagram-view::part(player) { zoom: calc(1 / var(--shrink, 1)); }
 control-panel .picture { margin: 0; }
 control-panel .description { padding-block: 0.1em; }
 control-panel .chart .frame { overflow-y: hidden; }
@@ -12,7 +13,8 @@ control-panel .chart .frame { overflow-y: hidden; }
 const MAP = `
 .map, .captions { display: contents; }
 .grid { display: grid; grid-column: 1 / -1; gap: 2px 0; margin-block: 2px; font-size: 0.87em; line-height: 1.2; }
-.grid { grid-template: auto repeat(var(--down), var(--row, 2.7em)) / fit-content(30%) repeat(var(--across), minmax(0, 1fr)); }
+.grid { grid-template-rows: auto repeat(var(--down), var(--row, 2.7em)); }
+.grid { grid-template-columns: fit-content(30%) repeat(var(--across), minmax(0, 1fr)); }
 .dense .grid { --row: clamp(1.1em, 10em / var(--down), 1.9em); }
 .too-large .grid, .dense small { display: none; }
 .sweep { display: flex; grid-column: 1 / -1; align-items: center; gap: 0.6em; }
@@ -27,8 +29,8 @@ const MAP = `
 .refused { --fill: light-dark(#dfe3e8, #32383f); }
 .harm { --fill: light-dark(#fbdcd9, #4a211e); --stroke: light-dark(#b9241a, #ff9084); }
 .failed { --fill: var(--warning-ground); --stroke: var(--warning); }
-button.setting { position: relative; min-width: 0; min-height: 0; margin: 0 1px; padding: 0; border: 0; border-radius: 4px; }
-button.setting { background: var(--fill, none); }
+button.setting { position: relative; min-width: 0; min-height: 0; margin: 0 1px; padding: 0; border: 0; }
+button.setting { border-radius: 4px; background: var(--fill, none); }
 button.setting:enabled:hover { border: 2px solid var(--quiet); }
 .grid button.setting[aria-current] { border: 3px solid var(--text); }
 /* An outline would cut through a label that several cells share. */
@@ -36,14 +38,18 @@ button.setting:enabled:hover { border: 2px solid var(--quiet); }
 .strip .grid button.setting[aria-current] { border-width: 5px 0; }
 .setting:focus-visible { outline-offset: 0; }
 .starred::after { content: "★"; position: absolute; top: -1px; right: 1px; line-height: 1; color: var(--task); }
-.caption { position: relative; display: grid; place-content: center; margin: 0 1px; overflow: hidden; pointer-events: none; }
+.caption { position: relative; display: grid; place-content: center; margin: 0 1px; }
+.caption { overflow: hidden; pointer-events: none; }
 .caption { container: caption / inline-size; border: 1px solid var(--stroke, var(--quiet)); border-radius: 4px; }
 .caption.untried { color: var(--quiet); border-style: dashed; }
 .caption > * { overflow: hidden; text-align: center; text-overflow: ellipsis; white-space: nowrap; }
 .caption > * { justify-self: center; max-width: calc(100cqw - 4px); line-height: 1.08; background: var(--fill, none); }
 .caption small { font-size: 0.88em; }
 @container caption (width < 8em) { .caption small { display: none; } }
-@container caption (width < 4em) { .caption b span { display: none; } .caption b { max-width: none; background: none; } }
+@container caption (width < 4em) {
+  .caption b span { display: none; }
+  .caption b { max-width: none; background: none; }
+}
 @container (width >= 44em) {
   fieldset:has(.beside) { grid-template-columns: fit-content(18%) minmax(0, 1fr) 4.2em 60%; column-gap: 0.6em; }
   fieldset:has(.beside) :is(.row, .sweep) { grid-column: 1 / 4; }
