@@ -54,7 +54,7 @@ export class Fit {
     this.result.classList.toggle("flowing", shrinks && this.panel.childElementCount > 1);
     for (;; this.#percent -= 2) {
       this.#scale();
-      this.button.hidden = !hasRoom || (this.#percent >= 90 && !this.#isEnlarged);
+      this.button.hidden = !hasRoom || (this.#percent === 100 && !this.#isEnlarged);
       if (this.#percent <= MIN_PERCENT || this.result.offsetHeight <= room()) break;
     }
     this.#size = size();

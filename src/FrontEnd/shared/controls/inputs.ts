@@ -36,6 +36,8 @@ function slider({ name }: ControlInput, onMove: OnMove): Row {
     update({ options, value }) {
       range.max = `${options.length - 1}`;
       range.valueAsNumber = value;
+      // Room for the longest label, so that the slider keeps its length while it's dragged.
+      readout.style.setProperty("--longest", `${Math.max(...options.map(({ length }) => length)) + 1}ch`);
       range.ariaDisabled = options.length === 1 ? "true" : null;
       range.ariaValueText = readout.textContent = options[value]!;
     },

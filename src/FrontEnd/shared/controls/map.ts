@@ -6,7 +6,7 @@ import type { ControlInput } from "./state";
 
 const SYMBOLS = { safe: "✔", lucky: "≈", refused: "⊘", harm: "✘", failed: "!", none: "–" };
 /** About how many characters of headings fit across the map. */
-const HEADING_ROOM = 84;
+const HEADING_ROOM = 60;
 
 export const describe = ({ label, detail }: Finding): string => detail ? `${label}, ${detail}` : label;
 const nameOf = ({ name, options, value }: ControlInput, index = value): string => `${name} = ${options[index]}`;
@@ -132,7 +132,9 @@ function headingsOf({ across, down }: Axes): HTMLElement[] {
 }
 
 function captionsOf(findings: (Finding | undefined)[], columns: number): HTMLElement[] {
-  const keys = findings.map((finding, index) => finding ? `${finding.kind} ${describe(finding)}` : index);
+  // A small grid has room for a label in every cell.
+  const shares = columns > FEW_OPTIONS || columns === findings.length;
+  const keys = findings.map((finding, index) => finding && shares ? `${finding.kind} ${describe(finding)}` : index);
   const starts = [...keys.keys()].filter((index) => index % columns === 0 || keys[index] !== keys[index - 1]);
   return starts.map((start, next) => {
     const finding = findings[start];

@@ -51,7 +51,9 @@ button.setting:enabled:hover { border: 2px solid var(--quiet); }
   .caption b { max-width: none; background: none; }
 }
 @container (width >= 44em) {
-  fieldset:has(.beside) { grid-template-columns: fit-content(18%) minmax(0, 1fr) 4.2em 60%; column-gap: 0.6em; }
+  fieldset:has(.beside) { grid-template-columns: fit-content(18%) minmax(5em, 1fr) auto minmax(0, 60%); }
+  fieldset:has(.beside) { column-gap: 0.6em; }
+  fieldset:has(.beside) .readout { width: min(var(--longest), 9em); }
   fieldset:has(.beside) :is(.row, .sweep) { grid-column: 1 / 4; }
   .beside .grid { grid-area: 1 / 4 / span calc(var(--controls) + 1); }
   fieldset:has(.strip) { grid-template-columns: fit-content(24%) minmax(0, 1fr) 9.6em; }
@@ -114,8 +116,8 @@ slot { display: flow-root; }
 .static { margin: 0.3em 0 0; color: var(--quiet); }
 /* Without a goal, the buttons don't need a row. */
 @container (width >= 52em) {
-  fieldset:has(+ .footer .goal:empty) { display: inline-grid; width: calc(100% - 6em); vertical-align: middle; }
-  .footer:has(.goal:empty) { display: inline-grid; width: 6em; gap: 2px; padding-left: 0.5em; vertical-align: middle; }
+  fieldset:has(+ .footer .goal:empty) { display: inline-grid; width: calc(100% - 6em); vertical-align: top; }
+  .footer:has(.goal:empty) { display: inline-grid; width: 6em; gap: 2px; padding-left: 0.5em; vertical-align: top; }
   .goal:empty, .verdict:empty { display: none; }
 }
 @container (width < 480px) {
