@@ -53,7 +53,8 @@ public sealed partial class Ticket01
     private static void RequireOneCharge(World world, Purchase purchase)
     {
         var charges = world.ChargesFor(purchase);
-        world.Require(charges == 1, $"Ann placed one order and was charged {charges} times.{world.Network.KeyNote}");
+        world.Require(
+            charges == 1, $"Ann placed one order and was charged {charges} times.{world.Network.KeyNote(purchase)}");
         world.RequireBooksBalance(Ledgers.Parcels | Ledgers.Points);
     }
 }

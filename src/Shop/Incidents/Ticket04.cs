@@ -17,7 +17,7 @@ public sealed partial class Ticket04
 
         world.RequireBooksBalance(Ledgers.Money | Ledgers.Stock);
         var charges = world.ChargesFor(purchase);
-        world.Require(charges <= 1, $"Ann was charged {charges} times.{world.Network.KeyNote}");
+        world.Require(charges <= 1, $"Ann was charged {charges} times.{world.Network.KeyNote(purchase)}");
     });
 
     [Fact]
@@ -51,7 +51,7 @@ public sealed partial class Ticket04
 
             world.Require(
                 world.ChargesFor(purchase) <= allowedCharges,
-                $"Ann was charged again after the outage.{world.Network.KeyNote}");
+                $"Ann was charged again after the outage.{world.Network.KeyNote(purchase)}");
         });
 
     // To another server, a checkout that is merely slow looks like one that has crashed.

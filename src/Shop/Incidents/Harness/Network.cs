@@ -17,7 +17,7 @@ internal sealed class Network(World world)
 {
     private readonly Dictionary<Service, Func<string, Fault?>> _faults = [];
     private readonly List<string> _keys = [];
-    private readonly ConcurrentQueue<string?> _chargedKeys = [];
+    private readonly ConcurrentQueue<(string Card, string? Key)> _charges = [];
     private readonly ConcurrentQueue<StalledBody> _stalls = [];
 
     public OutsideServices Outside { get; } = new(world.Scheduler.Clock);
@@ -25,8 +25,8 @@ internal sealed class Network(World world)
     /// <summary>For each call: its URL, and the traces that it belongs to or links to.</summary>
     public List<(Uri Url, ActivityTraceId[] Traces)> Calls { get; } = [];
 
-    /// <summary>A sentence to add to a failure if the only order so far was charged repeatedly.</summary>
-    public string KeyNote => _chargedKeys.ToArray() switch
+    /// <summary>A sentence to add to a failure if one purchase was charged repeatedly.</summary>
+    public string KeyNote(Purchase purchase) => KeysThatCharged(purchase.Card) switch
     {
         [.., { } earlier, { } last] when earlier == last =>
             " The shop retried after the provider had forgotten the idempotency key.",
@@ -91,11 +91,14 @@ internal sealed class Network(World world)
         var charges = Outside.Charges.Count;
         var reply = Outside.Handle(request, body);
         if (Outside.Charges.Count > charges)
-            _chargedKeys.Enqueue(OutsideServices.IdempotencyKeyOf(request));
+            _charges.Enqueue((Outside.Charges[^1].Card, OutsideServices.IdempotencyKeyOf(request)));
         if (reply == OutsideServices.ReusedKey)
             world.Story.AddClue("The provider refused a repeated key, because the request's body had changed.");
         return reply;
     }
+
+    private string?[] KeysThatCharged(string card) =>
+        [.. _charges.Where(charge => charge.Card == card).Select(charge => charge.Key)];
 
     private StalledBody Stall(Server server, Step? call)
     {
