@@ -52,6 +52,27 @@ public sealed class DiagramViewTests(WrittenBook book)
     }
 
     [Fact]
+    public async Task Lifelines_OnAPhone_HaveTheirVerdictUnderTheTitleAndTheirSentencesAsText()
+    {
+        var open = await book.OpenAsync("12-messages.html", Phone);
+        await open.UnfoldAsync();
+
+        await Expect(open.Cell("twice").Locator(".heading + .verdict")).ToBeVisibleAsync();
+        await Expect(open.Cell("twice").Locator(".sentence.harm")).ToBeVisibleAsync();
+    }
+
+    [Fact]
+    public async Task Stepper_OfADiagramThatHasNothingToReveal_IsNotOffered()
+    {
+        var open = await book.OpenAsync("12-messages.html");
+        await open.UnfoldAsync();
+        var view = open.Cell("outbox-diagram").Locator("diagram-view");
+
+        await Expect(view.Locator(".whole")).ToBeVisibleAsync();
+        await Expect(Button(view, "Step")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
     public async Task Storyboard_OnAPhone_StacksItsPanels()
     {
         var open = await book.OpenAsync("02-cap.html", Phone);

@@ -51,6 +51,8 @@ internal sealed class Drawing(Scene scene, Layout layout)
         var (y, name) = (_rows.BoxOf(line).Middle().Y, NameOf(line));
         _canvas.Text(new(_axis.Left - 12 - Font.Name.WidthOf(name), y), name, Font.Name);
         _canvas.Line(new(_axis.Left, _rows.Y(line)), new(_axis.Right, _rows.Y(line)), Ink.Faint, 1.5);
+        if (scene.Holdings.VariablesOf(line).Count > 0)
+            _canvas.Rectangle(_rows.BoxOf(line), Ink.Paper, Ink.Faint);
         foreach (var held in scene.AllBars(line))
         {
             _canvas.Rectangle(_rows.BoxOf(held), held.Hue.Fill, held.Hue.Line);

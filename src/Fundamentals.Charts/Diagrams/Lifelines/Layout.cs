@@ -76,7 +76,7 @@ internal sealed class Layout
         foreach (var period in _scene.Periods)
         {
             var box = Rows.BoxOf(period);
-            _space.Take(Rows.IsBar(period) ? box : Geometry.Around(box.Middle(), box.Width, 6));
+            _space.Take(Rows.IsBar(period) ? box.Grow(2) : Geometry.Around(box.Middle(), box.Width, 6));
         }
 
         _scene.Remarks.ForEach(LabelRemark);

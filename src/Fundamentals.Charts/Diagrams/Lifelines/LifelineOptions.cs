@@ -27,7 +27,8 @@ public sealed record LifelineOptions
 
     /// <summary>
     /// Gets a function that says in a few words why a node refused a message, given its delivery, or returns null if it
-    /// didn't. The arrow then ends in a crossbar. Default: none, which marks only the requests that are answered with a
+    /// didn't. The arrow then ends in a crossbar, even if the reason is empty.
+    /// Default: none, which marks only the requests that are answered with a
     /// <see cref="Fundamentals.Histories.Refusal"/> that had no effect.
     /// </summary>
     public Func<TraceEvent, string?>? Refused { get; init; }

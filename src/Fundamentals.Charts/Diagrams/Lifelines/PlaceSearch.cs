@@ -30,8 +30,12 @@ internal sealed class PlaceSearch(FreeSpace space, FreeSpace routine, Rows rows,
             var x2 = from.X + (slope * (Math.Min(bottom, y + (height / 2)) - from.Y));
             var target = new Spot(from.X + (slope * (y - from.Y)), y);
             var box = new Box(Math.Max(x1, x2) + FreeSpace.Clearance + 1, y - (height / 2), width, height);
-            Try(caption, box, 1, target, price);
-            Try(caption, box with { Left = Math.Min(x1, x2) - FreeSpace.Clearance - 1 - width }, -1, target, price + 1);
+            var before = box with { Left = Math.Min(x1, x2) - FreeSpace.Clearance - 1 - width };
+
+            // On a shallow arrow, a number far from the head would suggest an earlier moment.
+            var pull = caption.Number > 0 ? 0.15 : 0;
+            Try(caption, box, 1, target, price + (pull * Math.Max(0, to.X - 30 - box.Left)));
+            Try(caption, before, -1, target, price + 1 + (pull * Math.Max(0, to.X - 30 - before.Right)));
         }
     }
 
