@@ -79,6 +79,9 @@ switch (args)
     case ["memory", var chromium, var book, .. var notebooks]:
         await PageMemory.PrintAsync(chromium, new Uri(book), notebooks);
         return;
+    case ["reading-memory", var browser, var book, .. var notebooks]:
+        await ReadingMemory.PrintAsync(browser, new Uri(book), notebooks);
+        return;
     case ["live", var chromium, .. var notebooks]:
         await LiveCosts.PrintAsync(chromium, notebooks);
         return;

@@ -67,6 +67,8 @@ export interface PageData {
   /** The page's path within the book, such as `07-consensus.html`. */
   page: string;
   cells: CellData[];
+  /** The cells are exactly those of one of the course's chapters, so they may run before the reader asks. */
+  isCourseCode?: boolean;
   /** The path within the book of a script that sets `window.bookReleases`. Absent if the page has no releases. */
   releases?: string;
 }

@@ -4,6 +4,8 @@ interface Book {
   adopt(content: Element): Promise<void>;
   /** Moves the focus to a cell's open prediction, if it has one. */
   askGuess(cell: Element): boolean;
+  /** Whether the page is dark now. The window gets a "themechange" event when that changes. */
+  isDark(): boolean;
   /** Turns predictions on or off for the whole book. */
   setAsking(isOn: boolean): void;
   work: import("./saved-work/page/main").PageWork;
@@ -19,7 +21,7 @@ interface Window {
   /** Resolves to the edition's ID when `serve` has finished the book. Only pages sent before that have it. */
   bookBuild?: Promise<string>;
   /** Applies a setting to the page, and saves it for this copy of the book. See Assets/settings.js. */
-  changeSetting(name: "theme" | "predict", value: string): void;
+  changeSetting(name: "theme" | "predict" | "eviction", value: string): void;
   /** Draws the charts in an element that aren't folded or drawn yet. Only pages with charts have it. */
   drawCharts?(place: Element): Promise<void>;
 }

@@ -49,27 +49,33 @@ internal static class PageMemory
         Console.WriteLine("| chapter | page alone, MiB | every cell, MiB | and the editor, MiB | ratio | slowest cell, s |");
         Console.WriteLine("|---|--:|--:|--:|--:|--:|");
         foreach (var chapter in notebooks.Select(Path.GetFileNameWithoutExtension))
+            await InNewTabAsync(chromium, (_, browser, page) => PrintChapterAsync(browser, page, book, chapter!));
+    }
+
+    /// <summary>Starts Chromium with a new profile, and passes on its process ID, its connection and a tab's.</summary>
+    public static async Task InNewTabAsync(string chromium, Func<int, DevTools, DevTools, Task> use)
+    {
+        var profile = Directory.CreateTempSubdirectory("fundamentals-memory-");
+        using var process = Launch(chromium, profile.FullName);
+        try
         {
-            var profile = Directory.CreateTempSubdirectory("fundamentals-memory-");
-            using var browser = Launch(chromium, profile.FullName);
-            try
-            {
-                await PrintChapterAsync(await AddressOfAsync(browser), book, chapter!);
-            }
-            finally
-            {
-                browser.Kill(entireProcessTree: true);
-                await browser.WaitForExitAsync();
-                profile.Delete(recursive: true);
-            }
+            var address = await AddressOfAsync(process);
+            using var browser = await DevTools.ConnectAsync(address);
+            var tab = (await browser.SendAsync("Target.createTarget", new { url = "about:blank" }))
+                .GetProperty("targetId");
+            using var page = await DevTools.ConnectAsync(new Uri(address, $"/devtools/page/{tab}"));
+            await use(process.Id, browser, page);
+        }
+        finally
+        {
+            process.Kill(entireProcessTree: true);
+            await process.WaitForExitAsync();
+            profile.Delete(recursive: true);
         }
     }
 
-    private static async Task PrintChapterAsync(Uri address, Uri book, string chapter)
+    private static async Task PrintChapterAsync(DevTools browser, DevTools page, Uri book, string chapter)
     {
-        using var browser = await DevTools.ConnectAsync(address);
-        var tab = (await browser.SendAsync("Target.createTarget", new { url = "about:blank" })).GetProperty("targetId");
-        using var page = await DevTools.ConnectAsync(new Uri(address, $"/devtools/page/{tab}"));
         await page.SendAsync("Page.navigate", new { url = new Uri(book, $"{chapter}.html") });
         var alone = await PeakMiBDuringAsync(browser, page.EvaluateAsync(Ready));
         var cells = page.EvaluateAsync(RunEveryCell);

@@ -1,4 +1,5 @@
-// The Run button, its keyboard shortcuts, and starting the engine before it's needed.
+// The Run button, its keyboard shortcuts, and when the engine starts and ends.
+import { isTouchDevice } from "../browser";
 import { openAround } from "../dom";
 import type { LiveCell } from "./cell";
 import type { Notebook } from "./notebook";
@@ -20,8 +21,11 @@ export function addRunControls(notebook: Notebook, runner: Runner): void {
     cell.root.dispatchEvent(new CustomEvent("cellresult", { bubbles: true, detail: { isRequested: cell.isQueued } }));
   });
   document.addEventListener("focusin", ({ target }) => {
-    if ((target as Element).closest(".cm-editor, .guess")) runner.warmUp();
+    // The engine takes hundreds of megabytes, so a phone waits for a run.
+    if (!isTouchDevice() && (target as Element).closest(".cm-editor, .guess")) runner.warmUp();
   });
+  // The back/forward cache would keep the engine's memory. After Back, it starts again as on a first visit.
+  addEventListener("pagehide", () => runner.stop({ restarts: false }));
 
   function runOnShortcut(cell: LiveCell, event: KeyboardEvent): void {
     if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey || event.shiftKey)) return;

@@ -1,4 +1,5 @@
 // Opens an editor in a cell when the reader asks for one, and keeps it in step with the cell's code.
+import { isTouchDevice } from "../browser";
 import { openAround, required } from "../dom";
 import type { CellEditor } from "../editor/main";
 import type { LiveCell } from "./cell";
@@ -67,7 +68,7 @@ export class Editors {
     required(cell.codeBlock, "pre").addEventListener("beforematch", () => showEditor(cell, false));
     required(cell.codeBlock, "pre").addEventListener("click", (event) => {
       // Selecting text isn't a click, and scrolling with a finger shouldn't bring up a keyboard.
-      if (getSelection()?.toString() || matchMedia("(pointer: coarse)").matches) return;
+      if (getSelection()?.toString() || isTouchDevice()) return;
       void this.open(cell, { at: offsetOf(required(cell.codeBlock, "code"), event), focus: true });
     });
   }
@@ -91,10 +92,17 @@ function highlightedNames(): Map<string, string> {
 }
 
 function offsetOf(code: Element, { clientX, clientY }: MouseEvent): number {
-  const caret = document.caretPositionFromPoint?.(clientX, clientY);
+  const caret = caretAt(clientX, clientY);
   if (!caret || !code.contains(caret.offsetNode)) return 0;
   const before = document.createRange();
   before.setStart(code, 0);
   before.setEnd(caret.offsetNode, caret.offset);
   return before.toString().length;
+}
+
+function caretAt(x: number, y: number): { offsetNode: Node; offset: number } | null {
+  if (document.caretPositionFromPoint) return document.caretPositionFromPoint(x, y);
+  // WebKit may have only this older method.
+  const range = document.caretRangeFromPoint(x, y);
+  return range && { offsetNode: range.startContainer, offset: range.startOffset };
 }

@@ -209,5 +209,6 @@ export class Notebook {
 }
 
 export function readPageData(): PageData {
-  return JSON.parse(required(document, "#page-data").textContent) as PageData;
+  // A notebook's text can have an element with this ID, but never a script.
+  return JSON.parse(required(document, "script#page-data").textContent) as PageData;
 }

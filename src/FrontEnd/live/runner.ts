@@ -73,7 +73,7 @@ export class Runner {
 
   /**
    * Runs the next cell that a cell's controls need, without changing the page, and says whether there was one. It runs
-   * only the book's own code, and never at the cost of something that the reader has run.
+   * only unchanged cells, and never at the cost of something that the reader has run.
    */
   prepare(cell: LiveCell): Promise<boolean> {
     return this.#enqueue(async () => {
@@ -93,16 +93,15 @@ export class Runner {
     });
   }
 
-  /** Stops the running cell and cancels the queued ones. */
-  stop(): void {
-    const hadRun = this.#stack.length > 0;
+  /** Stops the running cell and cancels the queued ones. By default, an engine that was in use restarts. */
+  stop({ restarts = this.#stack.length > 0 } = {}): void {
     this.#stops++;
     for (const cell of this.#notebook.cells.filter(({ isQueued }) => isQueued)) {
       cell.isQueued = false;
-      cell.showStatus(hadRun ? "Stopped. C# is restarting." : "Stopped");
+      cell.showStatus(restarts ? "Stopped. C# is restarting." : "Stopped");
     }
     this.#notebook.engine.stop();
-    if (hadRun) this.warmUp();
+    if (restarts) this.warmUp();
   }
 
   #enqueue<Result>(job: () => Promise<Result>): Promise<Result> {

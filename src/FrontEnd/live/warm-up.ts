@@ -1,4 +1,5 @@
 // Runs the cells behind the next controls while the reader reads, so that their first move doesn't wait for C#.
+import { isTouchDevice } from "../browser";
 import type { LiveCell } from "./cell";
 import { Stopped } from "./engine";
 import type { Notebook } from "./notebook";
@@ -15,8 +16,8 @@ const SCREENS_AHEAD = 4;
 export function prepareControls(notebook: Notebook, runner: Runner): void {
   const savesData = (navigator as { connection?: { saveData?: boolean } }).connection?.saveData
     ?? matchMedia("(prefers-reduced-data: reduce)").matches;
-  // Only the course's notebooks start with its setup, and only they are known to do nothing but simulate.
-  if (savesData || !notebook.cells[0]?.data?.isSetup || !notebook.cells.some(hasControls)) return;
+  // Only the course's own code may run unasked. See SECURITY.md.
+  if (!notebook.data.isCourseCode || savesData || isTouchDevice() || !notebook.cells.some(hasControls)) return;
 
   let usedAt = -Infinity;
   let isWorking = false;

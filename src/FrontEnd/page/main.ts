@@ -3,6 +3,7 @@ import "../saved-work/page/main";
 import { addReview } from "../review/main";
 import { plotlyFrom } from "./charts/library";
 import { addPhoneCharts } from "./charts/setup";
+import { themeDiagrams } from "./diagram-theme";
 import { addFolds } from "./folds";
 import { addDefinitions } from "./glossary/setup";
 import { followLinks } from "./link-target";
@@ -29,4 +30,5 @@ if (isPresenting) {
   followLinks();
 }
 addPhoneCharts();
+themeDiagrams();
 window.plotlyFor = plotlyFrom(() => loadScript("assets/plotly.min.js"));

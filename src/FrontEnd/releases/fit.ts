@@ -1,11 +1,11 @@
 // Decides which released version of a chapter the reader's saved code belongs to.
 import type { ReleasedChapter } from "../contract";
-import type { CellWork, Edit } from "../saved-work/data/model";
+import { type CellWork, type Edit, isBasedOn } from "../saved-work/data/model";
 
 export type Work = ReadonlyMap<string, CellWork>;
 
 /** The places for code in one version of a chapter. */
-export type Places = Pick<ReleasedChapter, "hashes" | "tasks">;
+export type Places = Pick<ReleasedChapter, "hashes" | "tasks" | "notebook">;
 
 /** The only release that didn't record what an edit was based on. */
 const RELEASE_WITHOUT_BASES = "25 December 2026";
@@ -67,15 +67,16 @@ function fitting(release: ReleasedChapter, key: string, work: CellWork): Edit[] 
   return versionsOf(work).filter(({ base }) => base ? base.hash === hash : release.date === RELEASE_WITHOUT_BASES);
 }
 
-function fitsCurrent(current: Places, key: string, { position }: CellWork, { base }: Edit): boolean {
-  return position ? hasAnchor(current, position.after) : base !== undefined && base.hash === current.hashes[key];
+function fitsCurrent(current: Places, key: string, { position }: CellWork, edit: Edit): boolean {
+  const base = baseIn(current, key);
+  return position ? hasAnchor(current, position.after) : base !== undefined && isBasedOn(edit, base);
 }
 
 function hasAnchor({ hashes, tasks }: Places, key: string): boolean {
   return key in hashes || tasks.some((task) => task.key === key);
 }
 
-function baseIn({ hashes, notebook }: ReleasedChapter, key: string): Edit["base"] {
+function baseIn({ hashes, notebook }: Places, key: string): Edit["base"] {
   const hash = hashes[key];
   const cell = notebook.cells.find(({ id }) => id === key);
   return hash === undefined || !cell ? undefined : { hash, code: [cell.source].flat().join("") };

@@ -2,8 +2,9 @@
 import type { ChapterReleases, ReleasedChapter } from "../contract";
 import { type Content, element } from "../dom";
 import type { Notebook } from "../live/notebook";
+import type { NotebookFile } from "../saved-work/data/download";
 import type { Session } from "../saved-work/live/session";
-import { actions, addTopPanel, readWorkData, renderIfChanged } from "../saved-work/ui";
+import { actions, addTopPanel, readJson, readWorkData, renderIfChanged } from "../saved-work/ui";
 import { Failures } from "./failures";
 import { releasesToOffer } from "./fit";
 import { ChapterWork } from "./offer";
@@ -34,7 +35,7 @@ function introduceRelease(work: ChapterWork, release: ReleasedChapter): void {
 
 function offerReleases({ data }: Notebook, work: ChapterWork, releases: readonly ReleasedChapter[]): void {
   const hashes = Object.fromEntries(data.cells.map(({ key, hash }) => [key, hash]));
-  const places = { hashes, tasks: readWorkData()!.tasks };
+  const places = { hashes, tasks: readWorkData()!.tasks, notebook: readJson<NotebookFile>("notebook")! };
   const panel = addTopPanel("release");
   const render = (): void => {
     const fitting = releasesToOffer(releases, places, work.store.cells(work.current));

@@ -17,10 +17,23 @@ const released = storageOf("4e19bcd");
 test("an edit of a cell that has since changed is offered but not used", () => {
   const work = { edit: { code: "mine", base: oldBase } };
 
-  assert.equal(activeEdit(work, base.hash), undefined);
-  assert.deepEqual(unresolved(work, base.hash, base.code), [{ code: "mine", base: oldBase, origin: "edition" }]);
-  assert.deepEqual(unresolved(work, base.hash, "mine"), []);
-  assert.deepEqual(unresolved(work, oldBase.hash, oldBase.code), []);
+  assert.equal(activeEdit(work, base), undefined);
+  assert.deepEqual(unresolved(work, base), [{ code: "mine", base: oldBase, origin: "edition" }]);
+  assert.deepEqual(unresolved(work, { ...base, code: "mine" }), []);
+  assert.deepEqual(unresolved(work, oldBase), []);
+});
+
+test("an answer stays in use when its stub only gains braces, but not when anything else changes", () => {
+  const body = "throw new NotSolvedException();";
+  const code = `int Count()\n{\n    ${body}\n}\n\nCheck(Count)`;
+  for (const stub of [`int Count() => ${body} // A hint.`, `int Count() =>\n    ${body}`]) {
+    const work = { edit: { code: "mine", base: { hash: "h1", code: `${stub}\n\nCheck(Count)` } } };
+
+    assert.equal(activeEdit(work, { hash: "h2", code }), work.edit);
+    assert.deepEqual(unresolved(work, { hash: "h2", code }), []);
+    assert.equal(activeEdit(work, { hash: "h2", code: code.replace("int", "long") }), undefined);
+    assert.equal(activeEdit(work, { hash: "h2", code: code.replace("Check", "Grade") }), undefined);
+  }
 });
 
 test("typing replaces only the edit that the reader was looking at", () => {

@@ -21,6 +21,7 @@
     // Releases up to a566b0b save each setting for the whole origin, which applies until the reader changes it here.
     page.theme = own.theme ?? localStorage.getItem("theme") ?? "";
     page.predict = own.predict ?? localStorage.getItem("predict") ?? "on";
+    if (own.eviction) page.eviction = own.eviction;
   } catch { /* Some browsers keep nothing for files. */ }
 
   // The presenter view hides every answer, and saves nothing. See FrontEnd/present.

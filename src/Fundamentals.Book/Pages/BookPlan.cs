@@ -73,6 +73,9 @@ internal sealed record BookPlan(string OutputFolder, string? RepositoryRoot, Imm
     /// <summary>Gets the folder of the engine with which readers run the cells on the pages, or null where they only read.</summary>
     public string? Engine { get; init; }
 
+    /// <summary>Gets the folder of the chapters that came with this program, or null if it has none.</summary>
+    public string? CourseNotebooks { get; init; }
+
     /// <summary>Gets the address at which the book's folder will be hosted, or null if that isn't known.</summary>
     public Uri? SiteUrl { get; init; }
 

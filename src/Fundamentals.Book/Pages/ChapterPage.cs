@@ -54,7 +54,7 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
             </main>
             </div>
             {WorkData.Of(page.Role, run.Document, markdown.Headings).ToHtml()}
-            {(plan.Engine is not null ? Notebook() + PageData.Of(page, run.Document, cache).ToHtml() : string.Empty)}
+            {(plan.Engine is not null ? Notebook() + PageData.Of(plan, page, run.Document, cache).ToHtml() : "")}
             """;
         var lead = ChapterSummary.Of(run.Document).Lead;
         var framed = PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, AbilitiesWith(outputs), lead);
@@ -67,6 +67,7 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
         {
             Guesses = CodeCell.GuessesOf(cell),
             Answer = AnswerOf(cell),
+            Purpose = CodeCell.PurposeOf(cell.Source),
             HasFailed = cell.Outputs.Any(output => output is ErrorOutput),
             Help = help.GetValueOrDefault(index),
         };

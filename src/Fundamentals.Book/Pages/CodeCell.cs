@@ -34,6 +34,9 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
     /// <summary>Gets its host note and time estimate.</summary>
     public HostData? Host { get; init; }
 
+    /// <summary>Gets what its fold says about the code while it's closed, as plain text, or null.</summary>
+    public string? Purpose { get; init; }
+
     private string Name => Number is null ? "Code, not run" : string.Create(CultureInfo.InvariantCulture, $"Cell {Number}");
 
     /// <summary>Gets what scripts know a cell of a notebook by.</summary>
@@ -45,6 +48,15 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
     public static IReadOnlyList<string> GuessesOf(Cell cell) => cell.Metadata["guesses"] is JsonArray guesses
         ? [.. guesses.Where(guess => guess?.GetValueKind() is JsonValueKind.String or JsonValueKind.Number).Select(guess => guess!.ToString())]
         : [];
+
+    /// <summary>Gets the comment on a cell's first line, or null. A spoiler's comment stays in the fold.</summary>
+    public static string? PurposeOf(string source)
+    {
+        var line = source.Split('\n', 2)[0].Trim();
+        if (line.StartsWith("// Spoiler", StringComparison.Ordinal))
+            return "Contains a spoiler.";
+        return line.StartsWith("// ", StringComparison.Ordinal) ? line[3..] : null;
+    }
 
     /// <summary>Renders it.</summary>
     /// <param name="answersQuestion">Whether the text before it asks what it will put out.</param>
@@ -58,6 +70,8 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
         if (IsHidden && !HasFailed)
         {
             var summary = FoldLabel.Of("Show the code", "Hide the code") + $"<span class=\"offscreen\"> of {Name}</span>";
+            if (Purpose is not null)
+                summary += $"<span class=\"if-closed purpose\">: {Html.Escape(Purpose)}</span>";
             input = $"<details class=\"hidden-input\"><summary>{summary}</summary>{input}</details>";
         }
 

@@ -29,8 +29,11 @@ internal sealed record PageData(int Version, string Page, IReadOnlyList<CellData
     /// <summary>Gets the path within the book of the script with the chapter's releases, if it has any.</summary>
     public string? Releases { get; init; }
 
+    /// <summary>Gets a value indicating whether the cells are <see cref="CourseCode"/>.</summary>
+    public bool IsCourseCode { get; init; }
+
     /// <summary>Analyzes a notebook.</summary>
-    public static PageData Of(PlannedPage page, NotebookDocument notebook, RenderCache cache)
+    public static PageData Of(BookPlan plan, PlannedPage page, NotebookDocument notebook, RenderCache cache)
     {
         var mutations = MutationRecord.Read(notebook);
         var cells =
@@ -42,7 +45,11 @@ internal sealed record PageData(int Version, string Page, IReadOnlyList<CellData
                 is "#!import \"setup.csx\"" or "#!import \"../setup.csx\"" or "#!import \"../../setup.csx\""
             let symbols = cache.GetOrAdd(["symbols", code], () => Analyze(code))
             select new CellData(key, MutationRecord.HashOf(code), symbols, isSetup, mutations?[key].ToList());
-        return new PageData(ContractVersion, page.File, [.. cells]) { Releases = ReleasePages.ScriptOf(page) };
+        return new PageData(ContractVersion, page.File, [.. cells])
+        {
+            Releases = ReleasePages.ScriptOf(page),
+            IsCourseCode = !page.IsRelease && CourseCode.Matches(notebook, plan.CourseNotebooks),
+        };
     }
 
     /// <summary>Renders it as a script element.</summary>

@@ -49,6 +49,7 @@ internal static class BookPlanner
         var root = selection.Repository?.Root;
         return new BookPlan(outputFolder, root, [.. ordered])
         {
+            CourseNotebooks = Repository.Own?.Notebooks,
             HasApiReference = root is not null && CourseLibraries.AreIn(root) && IsIncluded(BookPlan.ApiFile),
         };
 

@@ -48,11 +48,12 @@ export function notebookWithWork(chapter: Chapter, work: Work, solved: readonly 
 }
 
 function withWork(cell: NotebookCell, hash: string, work: CellWork): NotebookCell[] {
-  const edit = activeEdit(work, hash);
+  const base = { hash, code: sourceOf(cell) };
+  const edit = activeEdit(work, base);
   return [
     ...guessNotes(work),
     edit ? { ...cell, source: toLines(edit.code) } : cell,
-    ...unresolved(work, hash, sourceOf(cell)).map((other) => quote("Another saved version of the cell above.", other)),
+    ...unresolved(work, base).map((other) => quote("Another saved version of the cell above.", other)),
   ];
 }
 

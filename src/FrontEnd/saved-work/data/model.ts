@@ -1,10 +1,16 @@
 // What is saved for one cell, and the rules for changing it without losing anything.
 import { check, list, number, object, oneOf, optional, type Parser, text } from "./shape";
 
+/** A cell as the book has it. Both fields are empty for a cell that the reader added. */
+export interface Base {
+  hash: string;
+  code: string;
+}
+
 export interface Edit {
   code: string;
   /** The book's cell that the edit started from. Release 4e19bcd didn't record it. */
-  base?: { hash: string; code: string };
+  base?: Base;
 }
 
 /** A version of a cell that isn't in use, and waits for the reader to choose. */
@@ -37,7 +43,7 @@ export const code: Parser<string> = (value, path) => text(value, path).replace(/
 export const cellKey = check<string>("a cell's ID", (value) => typeof value === "string" && /^.{1,200}$/.test(value));
 export const position = object<Position>({ after: cellKey, order: number });
 
-const editFields = { code, base: optional(object<NonNullable<Edit["base"]>>({ hash: text, code })) };
+const editFields = { code, base: optional(object<Base>({ hash: text, code })) };
 const origin = oneOf("edition", "tab", "import", "link", "replaced");
 
 export const cellWork = object<CellWork>({
@@ -49,16 +55,27 @@ export const cellWork = object<CellWork>({
   milliseconds: optional(number),
 });
 
-/** The edit, unless the book's cell has changed since it was made. An added cell's hash is empty. */
-export function activeEdit({ edit }: CellWork, bookHash: string): Edit | undefined {
-  return edit?.base?.hash === bookHash ? edit : undefined;
+/** Whether an edit started from this cell. Earlier releases wrote stubs without braces, which is no real difference. */
+export function isBasedOn({ base }: Edit, book: Base): boolean {
+  if (!base || base.hash === book.hash) return base !== undefined;
+  const withoutBodies = book.code.replace(BLOCK_STUB, " STUB");
+  return withoutBodies !== book.code
+    && withoutBodies === base.code.replace(BLOCK_STUB, " STUB").replace(EXPRESSION_STUB, " STUB");
+}
+
+const BLOCK_STUB = /\n *\{\n *throw new NotSolvedException\(\);.*\n *\}/g;
+const EXPRESSION_STUB = / =>\s+throw new NotSolvedException\(\);.*/g;
+
+/** The edit, unless the book's cell has changed since it was made. */
+export function activeEdit({ edit }: CellWork, book: Base): Edit | undefined {
+  return edit && isBasedOn(edit, book) ? edit : undefined;
 }
 
 /** The versions that the reader has yet to accept or discard. */
-export function unresolved(work: CellWork, bookHash: string, bookCode: string): Alternative[] {
-  const active = activeEdit(work, bookHash);
+export function unresolved(work: CellWork, book: Base): Alternative[] {
+  const active = activeEdit(work, book);
   const { alternatives = [] } = active ? work : setAside(work, work.edit, "edition");
-  return alternatives.filter((version) => version.code !== (active?.code ?? bookCode));
+  return alternatives.filter((version) => version.code !== (active?.code ?? book.code));
 }
 
 /** Adds an alternative, unless there is one with the same code. */
@@ -72,9 +89,9 @@ export function setAside(work: CellWork, edit: Edit | undefined, origin: Alterna
  * Records new code for a cell. A saved edit that the reader wasn't looking at becomes an alternative.
  * @param previous The code that was on the page until now.
  */
-export function withCode(work: CellWork, base: NonNullable<Edit["base"]>, code: string, previous: string): CellWork {
+export function withCode(work: CellWork, base: Base, code: string, previous: string): CellWork {
   const wasSeen = work.edit?.code === previous || work.edit?.code === code;
-  const kept = wasSeen ? work : setAside(work, work.edit, activeEdit(work, base.hash) ? "tab" : "edition");
+  const kept = wasSeen ? work : setAside(work, work.edit, activeEdit(work, base) ? "tab" : "edition");
   return { ...kept, edit: code === base.code ? undefined : { code, base } };
 }
 
@@ -87,9 +104,9 @@ export function withoutVersion(work: CellWork, code: string): CellWork {
 }
 
 /** Puts an alternative to use. The edit that it replaces becomes an alternative. */
-export function withChoice(work: CellWork, base: NonNullable<Edit["base"]>, code: string): CellWork {
+export function withChoice(work: CellWork, base: Base, code: string): CellWork {
   const rest = withoutVersion(work, code);
-  const kept = setAside(rest, rest.edit, activeEdit(rest, base.hash) ? "replaced" : "edition");
+  const kept = setAside(rest, rest.edit, activeEdit(rest, base) ? "replaced" : "edition");
   return { ...kept, edit: code === base.code ? undefined : { code, base } };
 }
 

@@ -22,7 +22,7 @@ export function showConflicts(notebook: Notebook, session: Session): void {
     const { cells } = session;
     const conflicted: LiveCell[] = [];
     for (const cell of notebook.cells) {
-      const versions = unresolved(cells.get(cell.key) ?? {}, baseOf(cell).hash, cell.original);
+      const versions = unresolved(cells.get(cell.key) ?? {}, baseOf(cell));
       if (versions.length > 0) conflicted.push(cell);
       if (versions.length > 0 && !panels.has(cell)) panels.set(cell, addPanel(cell));
       const panel = panels.get(cell);

@@ -1,11 +1,11 @@
 // Saves edits as the reader types, and shows the saved ones, including those made in other tabs.
 import type { LiveCell } from "../../live/cell";
 import type { Notebook } from "../../live/notebook";
-import { activeEdit, type Edit, withCode } from "../data/model";
+import { activeEdit, type Base, withCode } from "../data/model";
 import type { AddedCells } from "./added-cells";
 import type { Session } from "./session";
 
-export function baseOf(cell: LiveCell): NonNullable<Edit["base"]> {
+export function baseOf(cell: LiveCell): Base {
   return { hash: cell.data?.hash ?? "", code: cell.original };
 }
 
@@ -26,7 +26,7 @@ export function syncEdits(
   session.onRefresh(() => {
     const { cells } = session;
     for (const cell of notebook.cells) {
-      const code = activeEdit(cells.get(cell.key) ?? {}, baseOf(cell).hash)?.code ?? cell.original;
+      const code = activeEdit(cells.get(cell.key) ?? {}, baseOf(cell))?.code ?? cell.original;
       if (code === cell.code) continue;
       known.set(cell, code);
       notebook.setCode(cell, code);

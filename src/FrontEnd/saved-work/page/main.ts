@@ -10,6 +10,7 @@ import { followReading } from "./bookmark";
 import { showFrontPageProgress } from "./front-page";
 import { showLeftovers } from "./leftovers";
 import { addMenu } from "./menu";
+import { keepWork } from "./persistence";
 import { showChapterProgress } from "./progress";
 import { takeSharedLinks } from "./shared-links";
 import { warnAboutStorage } from "./warnings";
@@ -48,6 +49,7 @@ if (isFrontPage) showFrontPageProgress(store);
 if (data || isFrontPage || document.querySelector("main.review")) {
   addMenu(store, page, data);
   warnAboutStorage(store, page);
+  if (!isPresenting) keepWork(store);
 }
 
 function refresh(): void {

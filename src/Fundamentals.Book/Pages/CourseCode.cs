@@ -1,0 +1,33 @@
+using Fundamentals.Book.Releases;
+using Fundamentals.Notebooks.Documents;
+
+namespace Fundamentals.Book.Pages;
+
+/// <summary>
+/// Recognizes the course's own chapters, whose cells a page may run before the reader asks. Metadata doesn't count,
+/// because anyone can copy it.
+/// </summary>
+internal static class CourseCode
+{
+    /// <summary>Says whether a notebook has exactly the code of the course's chapter with the same file name.</summary>
+    /// <param name="notebook">The notebook on the page.</param>
+    /// <param name="courseNotebooks">See <see cref="BookPlan.CourseNotebooks"/>.</param>
+    public static bool Matches(NotebookDocument notebook, string? courseNotebooks)
+    {
+        // Readers put other notebooks next to a clone's chapters, so being in that folder isn't enough.
+        if (courseNotebooks is null || ReleasedChapter.Of(notebook.Path).Count == 0)
+            return false;
+        try
+        {
+            var chapter = NotebookDocument.Load(Path.Combine(courseNotebooks, Path.GetFileName(notebook.Path)));
+            return CodeOf(chapter).SequenceEqual(CodeOf(notebook), StringComparer.Ordinal);
+        }
+        catch (Exception e) when (e is NotebookFormatException or IOException or UnauthorizedAccessException)
+        {
+            return false;
+        }
+    }
+
+    private static IEnumerable<string> CodeOf(NotebookDocument notebook) =>
+        notebook.Cells.Where(cell => cell.Kind == CellKind.Code).Select(cell => cell.Source);
+}
