@@ -28,7 +28,7 @@ public sealed class ControlPanel
     /// </summary>
     /// <param name="show">
     /// Returns a picture, a table or any other value. It should create the objects that it changes, so that its result
-    /// depends only on the controls.
+    /// depends only on the controls. If it returns <c>() => Draw(run)</c>, "Try all" saves the time of drawing.
     /// </param>
     /// <example><c>Interact(ui => Math.Pow(0.99, ui.Slider("Servers", 1, 100, start: 10)));</c></example>
     public static void Interact(Func<ControlPanel, object?> show)
@@ -142,9 +142,11 @@ public sealed class ControlPanel
         Ending = (label, kind, detail);
     }
 
-    internal object? Call(Func<ControlPanel, object?> show)
+    internal object? Call(Func<ControlPanel, object?> show, bool isShown = true)
     {
         var result = show(this);
+        if (isShown && result is Func<object?> draw)
+            result = draw();
         return result is Task
             ? throw new InvalidOperationException("Interact can't await. Await first, and give it a function without async.")
             : result;

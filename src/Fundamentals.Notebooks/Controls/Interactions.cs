@@ -42,7 +42,8 @@ internal sealed class Interactions(OutputSize limit)
         OutputSink.Current = sink;
         try
         {
-            if (panel.Call(interaction.Show) is { } result && !positions.ContainsKey(OutcomeOnly))
+            var isShown = !positions.ContainsKey(OutcomeOnly);
+            if (panel.Call(interaction.Show, isShown) is { } result && isShown)
                 sink.Emit(new ResultOutput(ValueFormatter.Format(result)));
             hasFailed = false;
         }

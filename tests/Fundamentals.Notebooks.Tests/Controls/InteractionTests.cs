@@ -91,6 +91,16 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
     }
 
     [Fact]
+    public async Task Move_ResultIsAFunction_CallsItOnlyToShowIt()
+    {
+        var shown = await ShowAsync("""var drawings = 0; Interact(ui => () => $"drawing {++drawings}");""");
+
+        await MoveAsync(shown, (Interactions.OutcomeOnly, ""));
+
+        Assert.StartsWith("drawing 2\n", (await MoveAsync(shown)).Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Move_FunctionThrowsAfterItsGoal_HasNotReachedIt()
     {
         var shown = await ShowAsync("""Interact(ui => { ui.Goal("Win.", true); return 6 / ui.Slider("A", 0, 3, start: 1); });""");

@@ -11,6 +11,11 @@ const HEADING_ROOM = 60;
 export const describe = ({ label, detail }: Finding): string => detail ? `${label}, ${detail}` : label;
 const nameOf = ({ name, options, value }: ControlInput, index = value): string => `${name} = ${options[index]}`;
 
+/** Leaves equal text alone, because replacing it costs a layout. */
+export function setText(target: HTMLElement, text: string): void {
+  if (target.textContent !== text) target.textContent = text;
+}
+
 /** Row and column 0 are the first cell's, and the headings are at -1. */
 function place<Item extends HTMLElement>(item: Item, row: number, column: number, span = 1): Item {
   item.style.gridArea = `${row + 2} / ${column + 2} / auto / span ${span}`;
@@ -25,6 +30,7 @@ export class OutcomeMap {
   readonly root = element("div", {}, this.#grid, element("div", { className: "sweep" }, this.#tryAll, this.#progress));
   #cells: HTMLButtonElement[] = [];
   #shape = "";
+  #captioned = "";
 
   constructor(private readonly moves: Moves) {
     this.#grid.addEventListener("keydown", (event) => this.#press(event));
@@ -43,7 +49,7 @@ export class OutcomeMap {
     const findings = settingsOf(inputs).map((setting) => outcomes.at(setting));
     const tried = findings.filter(Boolean).length;
     const isFull = tried === findings.length;
-    this.#tryAll.textContent = isSweeping ? "Stop" : isPuzzle && !isFull ? "Give up and try all" : "Try all";
+    setText(this.#tryAll, isSweeping ? "Stop" : isPuzzle && !isFull ? "Give up and try all" : "Try all");
     this.#tryAll.ariaDisabled = `${isFull}`;
     if (findings.length === 0) {
       this.root.className = "map too-large";
@@ -53,10 +59,14 @@ export class OutcomeMap {
     }
     const others = inputs.slice(2).map((input) => nameOf(input)).join(", ");
     const star = findings.some((finding) => finding?.meetsGoal) ? ". ★\u00a0meets the goal" : "";
-    this.#progress.textContent = `${tried} of ${findings.length} tried${others && ` at ${others}`}${star}`;
+    setText(this.#progress, `${tried} of ${findings.length} tried${others && ` at ${others}`}${star}`);
     const axes = axesOf(inputs);
     this.#layOut(axes, findings.length);
     this.#fill(axes, findings);
+    // Most moves change no caption, and new ones are slow to lay out.
+    const captioned = JSON.stringify([this.#shape, findings]);
+    if (captioned === this.#captioned) return;
+    this.#captioned = captioned;
     this.#captions.replaceChildren(...captionsOf(findings, axes.across.options.length));
   }
 

@@ -2,7 +2,7 @@
 import { button, element } from "../../dom";
 import { Fit } from "./fit";
 import { createRow, keyOf, type Row } from "./inputs";
-import { describe, OutcomeMap } from "./map";
+import { describe, OutcomeMap, setText } from "./map";
 import { Moves } from "./moves";
 import { rememberView, titleOf } from "./result";
 import { type ControlState, type Positions, readState } from "./state";
@@ -136,17 +136,17 @@ export class ControlPanel extends HTMLElement {
   #renderGoal({ shown: { goal, hasFailed }, isCurrent }: Moves): void {
     const isMet = isCurrent && goal?.isMet === true;
     this.#hasMetGoal ||= isMet;
-    if (goal) {
+    if (goal && this.#goal.textContent !== `Goal. ${goal.text}${goal.success ?? ""}`) {
       // Both sentences take up room all the time, so that the picture doesn't jump.
       this.#goal.replaceChildren(
         element("span", { className: "task" }, element("b", {}, "Goal."), ` ${goal.text}`),
         element("span", { className: "success" }, goal.success ?? ""));
-    } else if (!hasFailed) {
+    } else if (!goal && !hasFailed) {
       // A failed call has no goal of its own, but the reader's task hasn't changed.
       this.#goal.replaceChildren();
     }
     this.#goal.classList.toggle("found", isMet && Boolean(goal.success));
-    this.#verdict.textContent = !this.#goal.firstChild ? "" : isMet ? "✔ Reached" : "Not yet";
+    setText(this.#verdict, !this.#goal.firstChild ? "" : isMet ? "✔ Reached" : "Not yet");
     this.#verdict.classList.toggle("met", isMet);
   }
 
