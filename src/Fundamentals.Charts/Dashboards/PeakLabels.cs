@@ -40,6 +40,8 @@ internal sealed class PeakLabels
                 ("yref", axis),
                 ("y", scale.PlaceOf(y)),
                 ("yanchor", "bottom"),
+                ("yshift", 2),
+                ("bgcolor", Palette.Paper),
                 ("borderpad", 0),
                 ("showarrow", false));
         }

@@ -7,6 +7,7 @@ internal sealed record Ink(string Light, string Dark)
     public static readonly Ink Text = new("#1f2933", "#e4e1da");
     public static readonly Ink Quiet = new("#52606d", "#a9b1b9");
     public static readonly Ink Faint = new("#c4cad1", "#4b525a");
+    public static readonly Ink Card = new("#f0f2f5", "#262a2e");
     public static readonly Ink Period = new("#e3e7eb", "#30363c");
     public static readonly Ink Transaction = new("#eaf3fb", "#152530");
 }

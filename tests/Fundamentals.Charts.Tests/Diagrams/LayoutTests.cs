@@ -21,7 +21,7 @@ public sealed class LayoutTests
         Assert.InRange(svg["Safe."].Top, svg["Tokens"].Bottom, svg["ann"].Top);
         var arrow = Assert.Single(svg.Lines(Bold));
         Assert.InRange(svg["Old."].Left, arrow.X1 - 50, arrow.X2 + 50);
-        Assert.InRange(svg["Old."].Top, arrow.Y1, arrow.Y2);
+        Assert.InRange(svg["Old."].Top, arrow.Y1, svg["time in ms"].Top);
     }
 
     [Theory]

@@ -16,7 +16,7 @@ internal sealed record Caption(object Subject, List<string> Lines, Font Font, In
     /// <summary>Gets the colors of the box around it, if it has one.</summary>
     public Hue? Frame { get; init; }
 
-    /// <summary>Gets the color behind it, if it lies on stripes or on a line.</summary>
+    /// <summary>Gets the color behind it, if it's a sentence or lies on stripes or a line.</summary>
     public Ink? Ground { get; init; }
 
     public Box Box { get; init; }
@@ -24,7 +24,7 @@ internal sealed record Caption(object Subject, List<string> Lines, Font Font, In
     /// <summary>Gets a value indicating whether it's left of its subject, so that its number is on the right.</summary>
     public bool IsLeft { get; init; }
 
-    /// <summary>Gets the dotted line to its subject, if that isn't right next to it.</summary>
+    /// <summary>Gets the line to its subject. A label has one only if it isn't right next to that.</summary>
     public Leg? Leader { get; init; }
 
     /// <summary>Gets how poor its place is, roughly in pixels from the ideal one.</summary>
@@ -60,7 +60,16 @@ internal sealed record Caption(object Subject, List<string> Lines, Font Font, In
         var box = Box with { Top = Box.Top + shift };
         var middle = box.Middle().Y;
         if (Leader is var (start, to))
-            canvas.Dots(start with { Y = start.Y + shift }, to with { Y = to.Y + shift }, Ink);
+        {
+            (start, to) = (start with { Y = start.Y + shift }, to with { Y = to.Y + shift });
+
+            // A long solid line would look like a message, and a short dotted one like nothing.
+            if (Leader.Value.Length < 20)
+                canvas.Line(start, to, Ink, 1.6);
+            else
+                canvas.Dots(start, to, Ink);
+        }
+
         if (Frame is not null)
             canvas.Rectangle(box, Frame.Fill, Frame.Line, radius: 5);
         else if (Ground is not null)

@@ -7,6 +7,7 @@ internal sealed class FreeSpace(double left, double right)
     /// <summary>How far text stays from an arrow, horizontally.</summary>
     public const double Clearance = 6;
 
+    private readonly List<Leg> _arrows = [];
     private Shape? _shapes;
 
     /// <summary>Gets what has been written so far.</summary>
@@ -23,11 +24,20 @@ internal sealed class FreeSpace(double left, double right)
 
     public void Take(Leg arrow)
     {
+        _arrows.Add(arrow);
         var (from, to) = arrow.From.Y < arrow.To.Y ? (arrow.From, arrow.To) : (arrow.To, arrow.From);
         if (to.Y - from.Y < 1)
             Take(new Box(Math.Min(from.X, to.X), from.Y - 1, Math.Abs(to.X - from.X), 2));
         else
             _shapes = new(from.Y, to.Y, from.X - Clearance, (to.X - from.X) / (to.Y - from.Y), 2 * Clearance, _shapes);
+    }
+
+    public int CountArrows(Box box)
+    {
+        var count = 0;
+        foreach (var arrow in _arrows)
+            count += arrow.Crosses(box) ? 1 : 0;
+        return count;
     }
 
     public bool IsFree(Box box) => Slide(box, 1, 0) <= 0;

@@ -11,6 +11,7 @@ internal sealed class Layout
 {
     private const double Far = 110;
     private const double LineCost = 7;
+    private const int UncrowdedHops = 6;
 
     private static readonly Font SentenceFont = new(13);
 
@@ -35,7 +36,10 @@ internal sealed class Layout
         LabelHops(IsBold);
         LabelHops(hop => !IsBold(hop) && !hop.IsBetweenNodes);
         PlaceSentences();
-        LabelHops(hop => !IsBold(hop) && hop.IsBetweenNodes);
+
+        // In a crowd, a copy needs no label if the bar that it starts says the same.
+        LabelHops(hop => !IsBold(hop) && hop.IsBetweenNodes
+            && (_hops.Count <= UncrowdedHops || hop.Label != hop.Change?.After.Label));
     }
 
     public Rows Rows { get; }
@@ -179,6 +183,9 @@ internal sealed class Layout
         var y = arrow.To.Y + (5 * Math.Sign(arrow.From.Y - arrow.To.Y));
         search.Beside(label, Geometry.Around(arrow.To with { Y = y }, 22, 0), 0);
         search.Along(label, arrow, 1, 10);
+        var side = Math.Sign(arrow.To.Y - arrow.From.Y);
+        if (!_scene.Holdings.Has(hop.Message.To))
+            search.Beyond(label, Rows.Edge(hop.Message.To, hop.Ended, side), side, 0);
         if (!Add(search.Best))
             Misfits.Add(new(hop, 80, $"“{hop.Refusal}” ({OwnerOf(hop)})"));
     }
@@ -231,7 +238,7 @@ internal sealed class Layout
             var (search, text) = (NewSearch(Far), callout.Brief ?? callout.Text);
             for (var breaks = 0; breaks < 4 && !(search.Best?.Cost <= LineCost * breaks); breaks++)
                 SearchSentence(search, callout, Caption.Split(text, breaks + 1), LineCost * breaks);
-            if (search.Best is not { Cost: < 28 })
+            if (search.Best is not { Cost: < 34 })
                 Misfits.Add(new(callout.Subject, search.Best?.Cost * 0.7 ?? 90));
             if (search.Best is null)
             {
@@ -246,7 +253,11 @@ internal sealed class Layout
     private void SearchSentence(PlaceSearch search, Callout callout, List<string> lines, double cost)
     {
         var ink = callout.IsHarm ? Hue.Fault.Line : Ink.Text;
-        var sentence = new Caption(callout, lines, SentenceFont, ink) { Number = callout.Number };
+        var sentence = new Caption(callout, lines, SentenceFont, ink)
+        {
+            Number = callout.Number,
+            Ground = callout.IsHarm ? Hue.Fault.Fill : Ink.Card,
+        };
         if (sentence.Width > 520)
             return;
         if (callout.Subject is Hop hop)
@@ -261,13 +272,14 @@ internal sealed class Layout
                 : Rows.Edge(hop.Message.To, hop.Ended, side);
             search.Beyond(sentence, end, side, cost + 5);
             search.Beyond(
-                sentence, Rows.Edge(hop.Message.From, hop.Sent, -side), -side, cost + (isAboutSender ? 6 : 40));
+                sentence, Rows.Edge(hop.Message.From, hop.Sent, -side), -side, cost + (isAboutSender ? 6 : 65));
         }
 
         if (LabelOf(callout.Subject) is not { } label)
             return;
-        search.Beside(sentence, label.Box, cost + 10);
-        search.Around(sentence, label.Box.Grow(1), cost + (callout.Subject is Hop ? 24 : 0));
+        search.Beside(sentence, label.Box.Grow(label.Frame is null ? 5 : 0), cost + 16);
+        search.Around(sentence, label.Box.Grow(label.Frame is null ? 2 : 0),
+            cost + (callout.Subject is Hop ? 50 : 0));
     }
 
     private bool Add(Caption? caption)

@@ -54,7 +54,8 @@ internal sealed class PlaceSearch(FreeSpace space, FreeSpace routine, Rows rows,
         var (width, height) = (caption.Width, caption.Height);
         for (var away = 0; away <= Math.Min(reach, 20); away += 20)
         {
-            var box = new Box(point.X - 10, side > 0 ? point.Y + 4 + away : point.Y - 4 - away - height, width, height);
+            var gap = away + (caption.Number > 0 ? 8 : 4);
+            var box = new Box(point.X - 10, side > 0 ? point.Y + gap : point.Y - gap - height, width, height);
             if (caption.Number == 0 && away == 0)
                 Try(caption, box with { Left = point.X - (width / 2) }, 1, point, cost);
             Try(caption, box, 1, point, cost + 1, away);
@@ -72,6 +73,8 @@ internal sealed class PlaceSearch(FreeSpace space, FreeSpace routine, Rows rows,
 
     private void Try(Caption caption, Box box, int direction, Spot target, double cost, double away = 0)
     {
+        // A sentence that runs to the left is read before its turn.
+        cost += caption.Number > 0 && direction < 0 ? 6 : 0;
         cost += (away / 3) + (0.1 * Math.Max(0, Math.Max(_top - box.Top, box.Bottom - _bottom)));
         if (cost >= _lowest)
             return;
@@ -90,11 +93,20 @@ internal sealed class PlaceSearch(FreeSpace space, FreeSpace routine, Rows rows,
         cost += space.IsFree(box with { Left = box.Left + beyond }) ? 0 : 8;
         cost += isAlongside || space.IsFree(box with { Left = box.Left - beyond }) ? 0 : 14;
         cost += routine.IsFree(box) ? 0 : 10;
+        if (cost < _lowest && caption.Number == 0 && isAlongside && space.CountArrows(box.Grow(10)) > 1)
+            cost += 10;
+        if (cost < _lowest)
+            Keep(caption with { Box = box, IsLeft = direction < 0, Cost = cost }, target, needsLeader);
+    }
+
+    // A sentence is long enough to pass several events, so it points at its own even from close by.
+    private void Keep(Caption caption, Spot target, bool needsLeader)
+    {
+        var box = caption.Box;
         var start = new Spot(Math.Clamp(target.X, box.Left, box.Right), Math.Clamp(target.Y, box.Top, box.Bottom));
         var leader = new Leg(start, target);
-        if (cost >= _lowest || (needsLeader && space.Texts.Exists(text => leader.Crosses(text.Grow(-0.5)))))
-            return;
-        _lowest = cost;
-        Best = caption with { Box = box, IsLeft = direction < 0, Leader = needsLeader ? leader : null, Cost = cost };
+        var hasLeader = needsLeader || caption.Number > 0;
+        if (!hasLeader || !space.Texts.Exists(text => leader.Crosses(text.Grow(-0.5))))
+            (_lowest, Best) = (caption.Cost, caption with { Leader = hasLeader ? leader : null });
     }
 }

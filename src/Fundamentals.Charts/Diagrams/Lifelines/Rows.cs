@@ -34,7 +34,7 @@ internal sealed class Rows
         var gap = scene.Lines.Count switch { <= 2 => 80, 3 => 62, 4 => 50, _ => 38 };
         for (var row = 1; row < _ys.Length; row++)
         {
-            var barrier = _barriers.Values.Any(rows => rows.Contains(row)) ? BarrierHeight + 12 : 0;
+            var barrier = _barriers.Values.Any(rows => rows.Contains(row)) ? BarrierHeight + 18 : 0;
             _ys[row] = BottomOf(row - 1) + gap + barrier + extra[row] + (BarHeight / 2);
         }
     }
