@@ -2,6 +2,7 @@ using System.Globalization;
 using System.Text.RegularExpressions;
 using Fundamentals.Notebooks.Documents;
 using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
 
 namespace Fundamentals.Book.Pages;
 
@@ -36,7 +37,9 @@ internal sealed partial record ChapterSummary(string Title, string Lead, int Min
             .SelectMany(cell => MarkdownHtml.Parse(cell.Source))
             .ToArray();
         var title = blocks.OfType<HeadingBlock>().Select(heading => MarkdownHtml.PlainText(heading.Inline)).FirstOrDefault(text => text.Length > 0);
-        var paragraphs = blocks.OfType<ParagraphBlock>().Select(paragraph => MarkdownHtml.PlainText(paragraph.Inline)).ToArray();
+        var paragraphs = blocks.OfType<ParagraphBlock>()
+            .Where(paragraph => paragraph.Inline?.FirstChild is not HtmlInline { Tag: "<span class=\"editor-only\">" })
+            .Select(paragraph => MarkdownHtml.PlainText(paragraph.Inline)).ToArray();
         return new ChapterSummary(
             title ?? Path.GetFileNameWithoutExtension(document.Path),
             paragraphs.FirstOrDefault(text => text.Length > 0) ?? string.Empty,
