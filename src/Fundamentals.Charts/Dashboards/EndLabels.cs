@@ -32,7 +32,7 @@ internal sealed class EndLabels
         double[] ends = [.. _labels.Select(label => (1 - scale.FractionOf(label.Value)) * panelHeight)];
         var centers = Spread(ends, panelHeight);
         return _labels.Select((label, i) => Attributes.Of(
-            ("text", string.Join("<br>", [.. label.Above, $"{styles.SwatchOf(label.Line)}{label.LastLine}"])),
+            ("text", label.Text),
             ("font", Attributes.Of(("color", styles.TextColorOf(label.Line)))),
             ("align", "left"),
             ("xref", "paper"),
@@ -79,14 +79,14 @@ internal sealed class EndLabels
         var prefix = line.Points.All(point => point.Y == value) ? "" : "last: ";
         var number = NumberOf(metric, value);
         var name = Caption.Of(line.Name, TextWidth).Lines;
-        string[] lines = [.. name, $"■ {prefix}{number}"];
+        string[] lines = [.. name, $"{prefix}{number}"];
         var phoneLines = lines.Sum(text => PlotlyText.Lines(text, PhoneLineLength).Count);
         var height = Math.Max(lines.Length * Caption.LineHeight, phoneLines * PhoneLineHeight);
 
         // A queue that fills and drains has nothing to say at its end.
         var text = isMarked ? name : [.. name, $"{prefix}<b>{number}</b>"];
-        return new Label(line, value, [.. text.SkipLast(1)], text is [.., var last] ? last : "", height + Spacing);
+        return new Label(line, value, string.Join("<br>", text), height + Spacing);
     }
 
-    private sealed record Label(Series Line, double Value, IReadOnlyList<string> Above, string LastLine, int Height);
+    private sealed record Label(Series Line, double Value, string Text, int Height);
 }

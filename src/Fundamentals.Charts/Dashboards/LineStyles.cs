@@ -2,12 +2,10 @@ namespace Fundamentals.Charts;
 
 /// <summary>
 /// Gives lines of one name the same look in every panel and run. The usual names for demand, success, backlog and
-/// failure also keep their colors from one dashboard to the next, and no other line gets those colors.
+/// failure also keep their colors from one dashboard to the next, and other lines get the colors that are left.
 /// </summary>
 internal sealed class LineStyles
 {
-    private const double MinTextContrast = 4.5;
-
     // Only whole names count, because "not served" and "served stale" aren't successes.
     private static readonly (string Color, double Width, string[] Names)[] Meanings =
     [
@@ -17,9 +15,12 @@ internal sealed class LineStyles
         (Palette.FaultText, 2, ["errors", "failed", "lost", "timed out"]),
     ];
 
-    // Widths alternate, so that neighbors differ in more than color.
+    // A baseline usually comes first, and then the line that matters. Neighbors differ in width as well as color.
     private static readonly (string Color, double Width)[] Others =
-        [(Palette.Reference, 3), (Palette.ColorOf(3), 2), (Palette.ColorOf(2), 3), (Palette.ColorOf(5), 2)];
+    [
+        (Palette.Ink, 1.5), (Palette.ColorOf(0), 3), (Palette.PurpleText, 1.5), (Palette.GreenText, 3),
+        (Palette.ColorOf(4), 2), (Palette.Reference, 3),
+    ];
 
     private static readonly string[] Dashes = ["solid", "dot", "dashdot", "longdash"];
 
@@ -31,32 +32,32 @@ internal sealed class LineStyles
     {
         var panels = run.Panels
             .Select(panel => panel.Lines.Where(line => !line.IsTheory).Select(line => line.Name).ToList()).ToList();
-        foreach (var name in new SortedSet<string>(panels.SelectMany(names => names), StringComparer.Ordinal))
+        var all = panels.SelectMany(names => names).Distinct(StringComparer.Ordinal).ToList();
+        var free = Others.ExceptBy(all.SelectMany(PensFor).Select(pen => pen.Color), pen => pen.Color).ToArray();
+        foreach (var name in all)
         {
-            var neighbors = panels.Where(names => names.Contains(name)).SelectMany(names => names)
-                .Select(_looks.GetValueOrDefault).ToList();
-            _looks[name] = LooksFor(name).MinBy(look => neighbors.Count(look.Equals))!;
+            var neighbors = panels.Where(names => names.Contains(name)).SelectMany(names => names).ToList();
+
+            // A line on its own is filled, and a black area would look like an outage.
+            var pens = PensFor(name) is [_] known ? known
+                : Array.FindAll(free, pen => pen.Color != Palette.Ink || !neighbors.TrueForAll(name.Equals));
+            _looks[name] = Dashes.SelectMany(_ => pens, (dash, pen) => new Look(pen.Color, pen.Width, dash))
+                .MinBy(look => (neighbors.Count(other => _looks.GetValueOrDefault(other) == look),
+                    look.Dash != Dashes[0], _looks.ContainsValue(look)))!;
         }
     }
 
-    /// <summary>Gives the line's color if small text is readable in it, and the normal text color otherwise.</summary>
-    public string TextColorOf(Series line) =>
-        Palette.ContrastOf(ColorOf(line), Palette.Paper) >= MinTextContrast ? ColorOf(line) : Palette.Ink;
-
-    /// <summary>Gives a colored square if the label's text can't have the line's color.</summary>
-    public string SwatchOf(Series line) =>
-        TextColorOf(line) == ColorOf(line) ? "" : $"<span style=\"color:{ColorOf(line)}\">■</span> ";
+    /// <summary>Gives the line's color, in a darker shade if small text isn't readable in it.</summary>
+    public string TextColorOf(Series line) => ColorOf(line) == Palette.ColorOf(4) ? Palette.AmberText : ColorOf(line);
 
     public DynamicObj.DynamicObj Of(Series line) =>
         Attributes.Of(("color", ColorOf(line)), ("width", LookOf(line).Width), ("dash", LookOf(line).Dash));
 
-    private static IEnumerable<Look> LooksFor(string name)
-    {
-        var known = Meanings.Where(meaning => meaning.Names.Contains(name, StringComparer.OrdinalIgnoreCase))
-            .Select(meaning => (meaning.Color, meaning.Width)).ToArray();
-        var pens = known is [] ? Others : known;
-        return Dashes.SelectMany(_ => pens, (dash, pen) => new Look(pen.Color, pen.Width, dash));
-    }
+    private static (string Color, double Width)[] PensFor(string name) =>
+    [
+        .. Meanings.Where(meaning => meaning.Names.Contains(name, StringComparer.OrdinalIgnoreCase))
+            .Select(meaning => (meaning.Color, meaning.Width)),
+    ];
 
     private string ColorOf(Series line) => LookOf(line).Color;
 

@@ -19,7 +19,9 @@ internal sealed class PeakLabels
 
     /// <summary>Gets the room that a label needs above the highest value, as a fraction of the values' range.</summary>
     // A fixed scale always has it, so that it doesn't jump when a control makes a spike appear.
-    public double Headroom => _highest is [] && _metric.Covers.Count == 0 ? 0 : 0.15;
+    public double Headroom => IsEmpty && _metric.Covers.Count == 0 ? 0 : 0.15;
+
+    public bool IsEmpty => _highest is [];
 
     /// <summary>Whether a line's peak is labeled, and says more than its last value.</summary>
     public bool Summarizes(Series line) => _highest.Contains(line) && IsSpike(line);

@@ -25,11 +25,13 @@ internal sealed class RunGrid
     public RunGrid(int columns, int firstTop, IEnumerable<int> labelHeights)
     {
         (_columns, _firstTop) = (columns, firstTop);
-        _heights = [.. labelHeights.Select((needed, row) => Math.Max(needed, row > 0 ? PanelHeight : MainHeight))];
+        _heights = [.. labelHeights.Select((needed, row) => Math.Max(needed, MinHeightOf(row)))];
         Height = BottomOf(_heights.Length - 1);
     }
 
     public int Height { get; }
+
+    public static int MinHeightOf(int row) => row > 0 ? PanelHeight : MainHeight;
 
     public static double PhoneColumnWidth(int columns) => PhonePlotWidth * ShareOf(columns);
 

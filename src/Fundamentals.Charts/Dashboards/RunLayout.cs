@@ -61,7 +61,9 @@ internal sealed class RunLayout
         var points = _runs.SelectMany(run => run.Panels[row].Lines).SelectMany(line => line.Points);
         var peaks = new PeakLabels(metric, _runs.Select(run => run.Panels[row].Lines));
         var scale = new Scale(metric, points.Select(point => point.Y), VerticalPadding, peaks.Headroom);
-        return new Row(metric, scale, new EndLabels(metric, _runs[^1].Panels[row].Lines, peaks), peaks);
+        var inner = new InnerLabels(_runs, row, _time, scale);
+        var lines = peaks.IsEmpty ? inner.Place() : _runs[^1].Panels[row].Lines;
+        return new Row(metric, scale, new EndLabels(metric, lines, peaks), peaks, inner);
     }
 
     private LinearAxis TimeAxis(int column) => _time.Draw().With(
@@ -81,10 +83,11 @@ internal sealed class RunLayout
     private IEnumerable<DynamicObj.DynamicObj> RowLabels(int row, LineStyles styles)
     {
         const int spaceAbove = 10;
-        var (metric, scale, labels, peaks) = _rows[row];
+        var (metric, scale, labels, peaks, inner) = _rows[row];
         var top = (row == 0 ? _headerHeight : _grid.BottomOf(row - 1)) + spaceAbove;
         return labels.Draw(scale, RunGrid.AxisName("y", row), _grid.HeightOf(row), styles)
             .Concat(peaks.Draw(_time, scale, RunGrid.AxisName("y", row), styles))
+            .Concat(inner.Draw(styles))
             .Append(_grid.Label(Caption.OneLine(metric.Heading), 0, top, Palette.Reference));
     }
 
@@ -100,5 +103,5 @@ internal sealed class RunLayout
             yield return label;
     }
 
-    private sealed record Row(Axis Metric, Scale Scale, EndLabels Labels, PeakLabels Peaks);
+    private sealed record Row(Axis Metric, Scale Scale, EndLabels Labels, PeakLabels Peaks, InnerLabels Inner);
 }

@@ -121,7 +121,7 @@ internal sealed class Canvas(double width)
         _shapes.Append(Invariant, $" font-size=\"{font.Size}\"");
         _shapes.Append(Invariant, $"{(font.IsBold ? " font-weight=\"700\"" : "")} {Fill(ink ?? Ink.Text)}");
         // textLength holds the text to its measured width, also on a machine that substitutes a wider font.
-        _shapes.Append(Invariant, $" textLength=\"{font.WidthOf(text)}\" lengthAdjust=\"spacingAndGlyphs\">");
+        _shapes.Append(Invariant, $" textLength=\"{(int)font.WidthOf(text)}\" lengthAdjust=\"spacingAndGlyphs\">");
         _shapes.Append(Invariant, $"{SecurityElement.Escape(text)}</text>\n");
     }
 
@@ -132,7 +132,7 @@ internal sealed class Canvas(double width)
     {
         _shapes.Append(Invariant, $"<rect x=\"{Px(box.Left)}\" y=\"{Px(box.Top)}\"");
         _shapes.Append(Invariant, $" width=\"{Px(box.Width)}\" height=\"{Px(box.Height)}\"");
-        _shapes.Append(Invariant, $" rx=\"{radius}\" {Fill(fill)}{(line is null ? "" : Stroke(line, 1.2, isDashed))}/>\n");
+        _shapes.Append(Invariant, $" rx=\"{Exact(radius)}\" {Fill(fill)}{(line is null ? "" : Stroke(line, 1.2, isDashed))}/>\n");
     }
 
     public void Line(Spot from, Spot to, Ink ink, double thickness = 1, bool isDashed = false) => _shapes.Append(
@@ -254,6 +254,9 @@ internal sealed class Canvas(double width)
         return tenths == 0 ? whole.ToString(Invariant) : whole.ToString(Invariant) + "." + tenths.ToString(Invariant);
     }
 
+    private static string Exact(double value) =>
+        Math.Round(value * 10) / 10 == value ? Px(value) : value.ToString(Invariant);
+
     private static string DarkRules(string property, Dictionary<string, Ink> inks) => string.Join(' ', inks.Values
         .Select(ink => $".fundamentals-diagram [{property}='{ink.Light}'] {{ {property}: {ink.Dark} }}"));
 
@@ -266,6 +269,6 @@ internal sealed class Canvas(double width)
     {
         _strokes[ink.Light] = ink;
         var dashes = isDashed ? " stroke-dasharray=\"5 4\"" : "";
-        return string.Create(Invariant, $" stroke=\"{ink.Light}\" stroke-width=\"{thickness}\"{dashes}");
+        return $" stroke=\"{ink.Light}\" stroke-width=\"{Exact(thickness)}\"{dashes}";
     }
 }

@@ -39,7 +39,7 @@ internal sealed class Markers
     {
         _xml.Append(CultureInfo.InvariantCulture, $"<step{NumberOf(step.Number)} mark=\"{Of(step.Mark)}\"");
         if (step.Arrow is var (from, to))
-            _xml.Append(CultureInfo.InvariantCulture, $" arrow=\"{from.X:0} {from.Y:0} {to.X:0} {to.Y:0}\"");
+            _xml.Append(CultureInfo.InvariantCulture, $" arrow=\"{Of(from.X)} {Of(from.Y)} {Of(to.X)} {Of(to.Y)}\"");
         for (var i = 0; i < step.Later.Count; i++)
             _xml.Append(i == 0 ? " later=\"" : ",").Append(Of(step.Later[i])).Append(i == step.Later.Count - 1 ? "\"" : "");
         _xml.Append(CultureInfo.InvariantCulture, $" says=\"{SecurityElement.Escape(step.Text)}\"/>\n");
@@ -49,6 +49,10 @@ internal sealed class Markers
 
     private static string NumberOf(int number) => number > 0 ? $" number=\"{number}\"" : "";
 
-    private static string Of(Box box) =>
-        string.Create(CultureInfo.InvariantCulture, $"{box.Left:0} {box.Top:0} {box.Width:0} {box.Height:0}");
+    private static string Of(Box box) => $"{Of(box.Left)} {Of(box.Top)} {Of(box.Width)} {Of(box.Height)}";
+
+    // The same as the format "0", which is slow in the browser's interpreter.
+    private static string Of(double value) => value is > 0 and < 1e6
+        ? ((int)(value + 0.5000000000004)).ToString(CultureInfo.InvariantCulture)
+        : value.ToString("0", CultureInfo.InvariantCulture);
 }

@@ -30,6 +30,9 @@ public static class DarkPalette
         new(Palette.FaintGrey, "#24292e"),
         new(Palette.DeepBlue, "#cfe8ff"),
         new(Palette.FaultText, "#ff9d6b"),
+        new(Palette.PurpleText, "#d98fce"),
+        new(Palette.GreenText, "#2fbf96"),
+        new(Palette.AmberText, "#e8a91c"),
     ];
 
     /// <summary>Gets the colors that change and their counterparts, both as lowercase <c>#rrggbb</c>.</summary>

@@ -45,6 +45,11 @@ public static class Palette
     /// <summary>Dark text on a colored fill. Unlike <see cref="Ink"/>, it doesn't change in dark mode.</summary>
     public const string DarkText = "#111111";
 
+    // Okabe and Ito's purple, green and amber are too light for small text.
+    internal const string PurpleText = "#9c3d8f";
+    internal const string GreenText = "#00805d";
+    internal const string AmberText = "#9e6a00";
+
     private static readonly string[] All =
         ["#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00", "#56b4e9", "#000000", "#f0e442"];
 

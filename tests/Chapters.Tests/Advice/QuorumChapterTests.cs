@@ -110,7 +110,7 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
         var text = await chapter.RunAsync(cells);
 
         Assert.Contains("With 2 of 3 responses in", text);
-        Assert.Contains("had to overlap: 2 + 2 > 3", text);
+        Assert.Contains("had to overlap: W + R > N (2 + 2 > 3)", text);
         Assert.DoesNotContain("finds “OK”", text);
     }
 
@@ -136,7 +136,7 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
         Assert.Contains("approves the thief's order", stale.Text);
         Assert.Contains("no strict quorum guarantees that", lucky.Text);
         Assert.DoesNotContain("Goal: Guarantee", strict.Text); // One run can't show that an edited read is always fresh.
-        Assert.Contains("had to overlap: 2 + 2 > 3", strict.Text);
+        Assert.Contains("had to overlap: W + R > N (2 + 2 > 3)", strict.Text);
         Assert.Equal([false, false, true], [stale.IsGoalMet, lucky.IsGoalMet, strict.IsGoalMet]);
         Assert.Equal(["harm", "lucky", "safe"], [stale.OutcomeKind, lucky.OutcomeKind, strict.OutcomeKind]);
     }

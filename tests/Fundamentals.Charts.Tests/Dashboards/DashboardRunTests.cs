@@ -41,7 +41,7 @@ public sealed class DashboardRunTests
             [
                 "sent<br>last: <b>900</b> at y 900",
                 "served<br>last: <b>0</b> at y 0",
-                $"wait<br><span style=\"color:{Palette.ColorOf(4)}\">■</span> last: <b>90 ms</b> at y2 90",
+                "wait<br>last: <b>90 ms</b> at y2 90",
             ],
             Labels(layout).Where(label => label["ay"] is not null)
                 .Select(label => $"{label["text"]} at {label["yref"]} {Number(label["y"])}"));
@@ -87,6 +87,44 @@ public sealed class DashboardRunTests
         Assert.Equal([false, false, true, true], looks.Select(look => look["color"].Text() == success));
         Assert.Equal(Palette.FaultText, looks[0]["color"].Text());
         Assert.NotEqual(looks[2]["dash"].Text(), looks[3]["dash"].Text());
+    }
+
+    [Fact]
+    public void OfRuns_OtherNames_GetColorsInTheirOrder_WhichTheirLabelsShare()
+    {
+        Series[] lines = [.. "dcba".Select(name => new Series($"{name}", [(0, name)]))];
+
+        var figure = Draw(new DashboardRun("", (new("load"), lines)));
+
+        var colors = figure["data"]!.AsArray().Select(line => line!["line"]!["color"].Text()).ToList();
+        Assert.Equal([Palette.Ink, Palette.ColorOf(0)], colors.Take(2));
+        Assert.Equal(colors, Labels(figure["layout"]!).Take(4).Select(label => label["font"]!["color"].Text()));
+        Assert.All(colors, color => Assert.True(Palette.ContrastOf(color, Palette.Paper) >= 4.5));
+    }
+
+    [Theory]
+    [InlineData(100, "x")]
+    [InlineData(0, "paper")]
+    public void OfRuns_Limit_IsLabeledOnItsLineUnlessAnotherCrossesThere(double start, string reference)
+    {
+        Series[] lines =
+            [new("sent", [(0, 0), (1, start), (29, start), (30, 100)]), Series.Theory("limit", [0, 30], _ => 25)];
+
+        var labels = Labels(Draw(new DashboardRun("", (new("load"), lines)))["layout"]!);
+
+        var label = Assert.Single(labels, label => label["text"].Text().Contains("limit", StringComparison.Ordinal));
+        Assert.Equal(reference, label["xref"].Text());
+        Assert.InRange(Number(label["y"]), 25, 35);
+    }
+
+    [Fact]
+    public void OfRuns_LineThatEndsElsewhereInAnEarlierRun_IsLabeledThereToo()
+    {
+        static IEnumerable<string> Inside(params DashboardRun[] runs) => Labels(Draw(runs)["layout"]!)
+            .Where(label => label["xref"].Text() == "x").Select(label => label["text"].Text());
+
+        Assert.Contains("sent: <b>40</b>", Inside(Calm, Storm));
+        Assert.Empty(Inside(Calm, Calm));
     }
 
     [Fact]

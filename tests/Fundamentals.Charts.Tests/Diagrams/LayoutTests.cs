@@ -37,6 +37,29 @@ public sealed class LayoutTests
     }
 
     [Fact]
+    public void Sentences_BeyondThree_AreListedUnderThePicture()
+    {
+        int[] tokens = [31, 32, 33, 34, 35];
+        var options = new LifelineOptions { Explain = e => e.Message?.Body is int token ? $"T{token}." : null };
+
+        var svg = new SvgLayout(Lifelines.Of(Call(tokens).Trace, "Tokens", options));
+
+        Assert.Equal([31, 32], tokens.Where(token => svg[$"T{token}."].Top > svg["time in ms"].Top));
+    }
+
+    [Fact]
+    public void IgnoredMessage_EndsInACrossbar_ButIsNotCalledRefused()
+    {
+        var options = new LifelineOptions { Ignored = e => e.Message!.Body is 33 ? "old" : null };
+
+        var svg = new SvgLayout(Lifelines.Of(Call(34, 33).Trace, "Tokens", options));
+
+        Assert.Single(svg.Lines(Crossbar));
+        Assert.Contains("ignored: old", svg.Prose);
+        Assert.DoesNotContain("refuses", svg.Prose);
+    }
+
+    [Fact]
     public void RefusedRequest_EndsInACrossbarOnTheNode_WithItsReason()
     {
         var options = new LifelineOptions { Refused = e => e.Message!.Body is 33 ? "33 < 34" : null };

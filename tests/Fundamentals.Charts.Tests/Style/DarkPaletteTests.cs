@@ -42,7 +42,8 @@ public sealed partial class DarkPaletteTests
     [Fact]
     public void Counterparts_TwoColors_DoNotBecomeOne()
     {
-        var all = Palette.Colors.Concat([Palette.Paper, Palette.Ink, Palette.Quiet, Palette.Grid, Palette.Reference, Palette.FaintBlue, Palette.FaintGreen, Palette.FaintRed, Palette.FaintGrey, Palette.DeepBlue, Palette.FaultText]).ToList();
+        var all = Palette.Colors.Concat([Palette.Paper, Palette.Ink, Palette.Quiet, Palette.Grid, Palette.Reference, Palette.FaintBlue, Palette.FaintGreen, Palette.FaintRed, Palette.FaintGrey, Palette.DeepBlue, Palette.FaultText])
+            .Concat([Palette.PurpleText, Palette.GreenText, Palette.AmberText]).ToList();
 
         Assert.Equal(all.Count, all.Select(DarkPalette.Of).Distinct(StringComparer.Ordinal).Count());
         Assert.All(DarkPalette.Counterparts, pair => Assert.Contains(pair.Key, all));

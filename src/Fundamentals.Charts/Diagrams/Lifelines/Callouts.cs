@@ -164,6 +164,8 @@ internal static class Callouts
         var given = hop.Label.EndsWith('…') ? hop.Carries?.Label ?? hop.Label : hop.Label;
         var text = hop switch
         {
+            { Refusal: { } words } when words.StartsWith(Hop.Ignored, StringComparison.Ordinal) =>
+                $"{to} ignores {message}.",
             { Refusal: not null } => $"{to} refuses {message}.",
             { IsStaleResponse: true } => $"{from} gives {to} “{given}”, which is out of date.",
             { Flight.Dropped.Reason: DropReason.Late or DropReason.Unexpected } =>

@@ -9,12 +9,28 @@ internal sealed class FreeSpace(double left, double right)
 
     private readonly List<Leg> _arrows = [];
     private Shape? _shapes;
+    private Shape? _lines;
 
     /// <summary>Gets what has been written so far.</summary>
     public List<Box> Texts { get; } = [];
 
     public void Take(Box box) =>
         _shapes = new Shape(box.Top, box.Bottom, box.Left - 4, slope: 0, box.Width + 8, _shapes);
+
+    /// <summary>Takes a box that spans the picture, so that no place at its height is worth trying.</summary>
+    public void TakeLine(Box box)
+    {
+        Take(box);
+        _lines = new Shape(box.Top, box.Bottom, box.Left, slope: 0, box.Width, _lines);
+    }
+
+    public bool IsOnALine(double top, double bottom)
+    {
+        var line = _lines;
+        while (line is not null && (line.Bottom <= top || line.Top >= bottom))
+            line = line.Next;
+        return line is not null;
+    }
 
     public void TakeForText(Box box)
     {
@@ -34,9 +50,14 @@ internal sealed class FreeSpace(double left, double right)
 
     public int CountArrows(Box box)
     {
-        var count = 0;
+        var (count, start, end) = (0, box.Left, box.Right);
         foreach (var arrow in _arrows)
-            count += arrow.Crosses(box) ? 1 : 0;
+        {
+            var (from, to) = (arrow.From.X, arrow.To.X);
+            if ((from >= start || to >= start) && (from <= end || to <= end) && arrow.Crosses(box))
+                count++;
+        }
+
         return count;
     }
 

@@ -12,6 +12,8 @@ internal sealed record Explanation(string Text, bool IsHarm);
 /// <param name="Change">What it changed at the receiver, if anything.</param>
 internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Change)
 {
+    public const string Ignored = "ignored";
+
     public bool IsBetweenNodes { get; init; }
 
     /// <summary>Gets whether the caller chose to emphasize it, or null if the choice is the diagram's.</summary>
@@ -28,7 +30,7 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     /// <summary>Gets a value indicating whether it's lost without news, and its caller didn't wait for it.</summary>
     public bool IsSpare { get; init; }
 
-    /// <summary>Gets the words at its crossbar, if the receiver refused it.</summary>
+    /// <summary>Gets the words at its crossbar, if the receiver refused or ignored it.</summary>
     public string? Refusal { get; init; }
 
     /// <summary>Gets the replica's value that it returns to a client, or that it fails to pass on.</summary>
@@ -46,13 +48,13 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     /// <summary>Gets a value indicating whether it's drawn in red.</summary>
     public bool IsHarm { get; init; }
 
-    public Message Message => Flight.Message;
+    public Message Message { get; } = Flight.Message;
 
-    public TimeSpan Sent => Flight.Sent.At;
+    public TimeSpan Sent { get; } = Flight.Sent.At;
 
-    public TimeSpan Ended => Flight.End?.At ?? Sent;
+    public TimeSpan Ended { get; } = Flight.End?.At ?? Flight.Sent.At;
 
-    public bool IsLost => Flight.Dropped is not null;
+    public bool IsLost { get; } = Flight.Dropped is not null;
 
     /// <summary>Gets a value indicating whether it was dropped only because its client had stopped waiting.</summary>
     public bool IsLate => Flight.Dropped?.Reason is DropReason.Late;

@@ -76,11 +76,12 @@ internal sealed class HopClassifier(
         };
     }
 
-    private string? RefusalOf(Flight flight) => options.Refused?.Invoke(flight.End!.Value) switch
-    {
-        [_, ..] reason => $"refused: {Words.Text(reason)}",
-        var reason => reason is not null || effects.IsRefused(flight.Message) ? "refused" : null,
-    };
+    private static string? WithReason(string verb, string? reason) =>
+        reason switch { null => null, "" => verb, _ => $"{verb}: {Words.Text(reason)}" };
+
+    private string? RefusalOf(Flight flight) => WithReason(Hop.Ignored, options.Ignored?.Invoke(flight.End!.Value))
+        ?? WithReason("refused", options.Refused?.Invoke(flight.End!.Value))
+        ?? (effects.IsRefused(flight.Message) ? "refused" : null);
 
     private bool IsBackground(Flight flight, bool carries)
     {

@@ -1,3 +1,5 @@
+using Fundamentals.Tracing;
+
 namespace Fundamentals.Charts.Diagrams;
 
 /// <summary>Text that found no good place.</summary>
@@ -11,6 +13,7 @@ internal sealed class Layout
 {
     private const double Far = 110;
     private const double LineCost = 7;
+    private const int MaxSentencesInside = 3;
     private const int UncrowdedHops = 6;
 
     private static readonly Font SentenceFont = new(13);
@@ -31,7 +34,7 @@ internal sealed class Layout
         LabelShapes();
         TakeLines();
         _displaced.ForEach(place => place());
-        foreach (var hop in _hops.Where(hop => hop.Refusal is not null && scene.Ends(hop)))
+        foreach (var hop in _hops.Where(hop => hop.Refusal is not null && scene.Ends(hop)).Reverse())
             LabelRefusal(hop);
         LabelHops(IsBold);
         LabelHops(hop => !IsBold(hop) && !hop.IsBetweenNodes);
@@ -97,7 +100,7 @@ internal sealed class Layout
         }
 
         foreach (var line in _scene.Lines)
-            _space.Take(Rows.BoxOf(line).Grow(2));
+            _space.TakeLine(Rows.BoxOf(line).Grow(2));
     }
 
     private void LabelBar(Holding held)
@@ -178,7 +181,10 @@ internal sealed class Layout
 
     private void LabelRefusal(Hop hop)
     {
-        var (arrow, search) = (Rows.PathOf(hop), NewSearch(Far));
+        // Where a broadcast is refused more than once, the words are repeated only right beside a crossbar.
+        var isRepeat = Captions.Exists(caption =>
+            caption.Subject is Flight other && other.Sent.At == hop.Sent && caption.Lines[0] == hop.Refusal);
+        var (arrow, search) = (Rows.PathOf(hop), NewSearch(isRepeat ? 0 : Far));
         var label = new Caption(hop.Flight, [hop.Refusal!], Font.Value, Ink.Text);
         var y = arrow.To.Y + (5 * Math.Sign(arrow.From.Y - arrow.To.Y));
         search.Beside(label, Geometry.Around(arrow.To with { Y = y }, 22, 0), 0);
@@ -186,7 +192,7 @@ internal sealed class Layout
         var side = Math.Sign(arrow.To.Y - arrow.From.Y);
         if (!_scene.Holdings.Has(hop.Message.To))
             search.Beyond(label, Rows.Edge(hop.Message.To, hop.Ended, side), side, 0);
-        if (!Add(search.Best))
+        if (!Add(search.Best) && !isRepeat)
             Misfits.Add(new(hop, 80, $"“{hop.Refusal}” ({OwnerOf(hop)})"));
     }
 
@@ -236,9 +242,10 @@ internal sealed class Layout
         foreach (var callout in shown.OrderByDescending(callout => callout.IsHarm ? int.MaxValue : callout.Number))
         {
             var (search, text) = (NewSearch(Far), callout.Brief ?? callout.Text);
-            for (var breaks = 0; breaks < 4 && !(search.Best?.Cost <= LineCost * breaks); breaks++)
+            var isInside = Captions.Count(caption => caption is { Number: > 0, Lines.Count: > 0 }) < MaxSentencesInside;
+            for (var breaks = 0; isInside && breaks < 4 && !(search.Best?.Cost <= LineCost * breaks); breaks++)
                 SearchSentence(search, callout, Caption.Split(text, breaks + 1), LineCost * breaks);
-            if (search.Best is not { Cost: < 34 })
+            if (isInside && search.Best is not { Cost: < 44 })
                 Misfits.Add(new(callout.Subject, search.Best?.Cost * 0.7 ?? 90));
             if (search.Best is null)
             {
@@ -261,25 +268,33 @@ internal sealed class Layout
         if (sentence.Width > 520)
             return;
         if (callout.Subject is Hop hop)
-        {
-            var arrow = Rows.PathOf(hop);
-            var side = Math.Sign(arrow.To.Y - arrow.From.Y);
-            var isAboutSender = callout.Text.Replace("The ", "", StringComparison.Ordinal)
-                .StartsWith(hop.Message.From, StringComparison.OrdinalIgnoreCase);
-            search.Along(sentence, arrow, 0.8, cost);
-            var end = hop.IsLost
-                ? arrow.To with { Y = arrow.To.Y + (side * 5) }
-                : Rows.Edge(hop.Message.To, hop.Ended, side);
-            search.Beyond(sentence, end, side, cost + 5);
-            search.Beyond(
-                sentence, Rows.Edge(hop.Message.From, hop.Sent, -side), -side, cost + (isAboutSender ? 6 : 65));
-        }
-
+            SearchAtArrow(search, sentence, hop, callout.Text, cost);
         if (LabelOf(callout.Subject) is not { } label)
             return;
         search.Beside(sentence, label.Box.Grow(label.Frame is null ? 5 : 0), cost + 16);
         search.Around(sentence, label.Box.Grow(label.Frame is null ? 2 : 0),
             cost + (callout.Subject is Hop ? 50 : 0));
+    }
+
+    private void SearchAtArrow(PlaceSearch search, Caption sentence, Hop hop, string text, double cost)
+    {
+        var (arrow, from, to) = (Rows.PathOf(hop), hop.Message.From, hop.Message.To);
+        var side = Math.Sign(arrow.To.Y - arrow.From.Y);
+        var mention = text.Replace("The ", "", StringComparison.Ordinal)
+            .IndexOf(from, StringComparison.OrdinalIgnoreCase);
+        var isAboutClient = mention >= 0 && !_scene.Holdings.Has(from);
+        search.Along(sentence, arrow, 0.8, cost);
+        if (hop.IsLost)
+            search.Beyond(sentence, arrow.To with { Y = arrow.To.Y + (side * 5) }, side, cost + 5);
+        else
+            search.Beyond(sentence, Rows.Edge(to, hop.Ended, side), side, cost + (FacesAnotherClient() ? 45 : 5));
+        search.Beyond(
+            sentence, Rows.Edge(from, hop.Sent, -side), -side, cost + (mention == 0 ? 6 : isAboutClient ? 20 : 65));
+
+        // On the far side of a node, a sentence about one client would lie among the calls of another.
+        bool FacesAnotherClient() => isAboutClient
+            && _scene.Lines.ElementAtOrDefault(_scene.Lines.IndexOf(to) + side) is { } other
+            && !_scene.Holdings.Has(other);
     }
 
     private bool Add(Caption? caption)

@@ -33,9 +33,13 @@ public sealed record LifelineOptions
     /// </summary>
     public Func<TraceEvent, string?>? Refused { get; init; }
 
+    /// <summary>Gets the same for a message that a node discarded without telling the sender. Default: none.</summary>
+    public Func<TraceEvent, string?>? Ignored { get; init; }
+
     /// <summary>
     /// Gets how many sentences the picture shows at most, from 0. The others remain in its steps and text alternative.
-    /// Default: null, for three generated sentences, or up to eight of those that you choose.
+    /// Default: null, for three generated sentences, or up to eight of those that you choose. Up to three sit beside
+    /// their events, and any more are listed under the picture.
     /// </summary>
     public int? MaxSentences { get; init; }
 

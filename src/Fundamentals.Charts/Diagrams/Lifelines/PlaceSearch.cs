@@ -16,26 +16,26 @@ internal sealed class PlaceSearch(FreeSpace space, FreeSpace routine, Rows rows,
     /// <summary>Tries both sides of an arrow, outward from a fraction of its length.</summary>
     public void Along(Caption caption, Leg arrow, double ideal, double cost)
     {
-        var ((from, to), width, height) = (arrow, caption.Width, caption.Height);
-        var (top, bottom) = (Math.Min(from.Y, to.Y), Math.Max(from.Y, to.Y));
-        var (start, slope) = (from.Toward(to, ideal).Y, (to.X - from.X) / (to.Y - from.Y));
+        var (((fromX, fromY), (toX, toY)), width, height) = (arrow, caption.Width, caption.Height);
+        var (top, bottom) = (Math.Min(fromY, toY), Math.Max(fromY, toY));
+        var (start, slope) = (fromY + ((toY - fromY) * ideal), (toX - fromX) / (toY - fromY));
+
+        // On a shallow arrow, a number far from the head would suggest an earlier moment.
+        var pull = caption.Number > 0 ? 0.15 : 0;
         for (var offset = 0; offset < bottom - top; offset = offset > 0 ? -offset : 4 - offset)
         {
             var (y, price) = (start + offset, cost + (Math.Abs(offset) * (0.2 + (0.05 * Math.Abs(slope)))));
             if (price >= _lowest)
                 return;
-            if (y < top || y > bottom)
+            if (y < top || y > bottom || space.IsOnALine(y - (height / 2), y + (height / 2)))
                 continue;
-            var x1 = from.X + (slope * (Math.Max(top, y - (height / 2)) - from.Y));
-            var x2 = from.X + (slope * (Math.Min(bottom, y + (height / 2)) - from.Y));
-            var target = new Spot(from.X + (slope * (y - from.Y)), y);
+            var x1 = fromX + (slope * (Math.Max(top, y - (height / 2)) - fromY));
+            var x2 = fromX + (slope * (Math.Min(bottom, y + (height / 2)) - fromY));
+            var target = new Spot(fromX + (slope * (y - fromY)), y);
             var box = new Box(Math.Max(x1, x2) + FreeSpace.Clearance + 1, y - (height / 2), width, height);
             var before = box with { Left = Math.Min(x1, x2) - FreeSpace.Clearance - 1 - width };
-
-            // On a shallow arrow, a number far from the head would suggest an earlier moment.
-            var pull = caption.Number > 0 ? 0.15 : 0;
-            Try(caption, box, 1, target, price + (pull * Math.Max(0, to.X - 30 - box.Left)));
-            Try(caption, before, -1, target, price + 1 + (pull * Math.Max(0, to.X - 30 - before.Right)));
+            Try(caption, box, 1, target, price + (pull * Math.Max(0, toX - 30 - box.Left)));
+            Try(caption, before, -1, target, price + 1 + (pull * Math.Max(0, toX - 30 - before.Right)));
         }
     }
 
@@ -73,12 +73,14 @@ internal sealed class PlaceSearch(FreeSpace space, FreeSpace routine, Rows rows,
 
     private void Try(Caption caption, Box box, int direction, Spot target, double cost, double away = 0)
     {
-        // A sentence that runs to the left is read before its turn.
-        cost += caption.Number > 0 && direction < 0 ? 6 : 0;
+        // A sentence that runs to the left is read before its turn, and a long one lies beside earlier events.
+        cost += caption.Number > 0 && direction < 0 ? Math.Max(6, (box.Width - 100) / 5) : 0;
         cost += (away / 3) + (0.1 * Math.Max(0, Math.Max(_top - box.Top, box.Bottom - _bottom)));
         if (cost >= _lowest)
             return;
         var distance = space.Slide(box, direction, Math.Min(reach, 2 * (_lowest - cost)));
+        if (double.IsInfinity(distance))
+            return;
 
         // Text that had to slide away from an arrow has another arrow in between.
         var isAlongside = target.Y > box.Top && target.Y < box.Bottom;
