@@ -1,3 +1,5 @@
+using Fundamentals.Charts;
+
 namespace Fundamentals.Exercises;
 
 /// <summary>How an answer stands.</summary>
@@ -38,6 +40,9 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
     /// <summary>Gets the failing run of a challenge's stage, with its trace and storyboard, or null.</summary>
     public StageFailure? Failure { get; init; }
 
+    /// <summary>Gets a picture of the learner's run, or null.</summary>
+    internal Diagram? Diagram { get; init; }
+
     /// <summary>Gets the code that shows the first hint, or null if the exercise is solved.</summary>
     internal string? HintCall { get; init; }
 
@@ -58,6 +63,8 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
             yield return $"  printed:  {Printed.ReplaceLineEndings("\n            ")}";
         foreach (var line in Failure?.Replay?.Lines() ?? [])
             yield return line;
+        if (Diagram is not null)
+            yield return Diagram.AltText;
         if (Note is not null)
             yield return $"Note: {Note}";
         if (HintCall is not null)

@@ -1,5 +1,6 @@
 using System.Net;
 using System.Text;
+using Fundamentals.Charts;
 using Fundamentals.Exercises.Challenges;
 
 namespace Fundamentals.Exercises;
@@ -33,6 +34,7 @@ internal static class ExerciseHtml
         }
 
         html.Append(Note(result.Note)).Append(OfferHints(result.HintCall)).Append("</div>");
+        html.Append(result.Diagram is { } diagram ? DiagramHtml.Of(diagram) : "");
         return html.Append(result.Failure?.Replay is { } replay ? ReplayHtml.Of(replay) : "").ToString();
     }
 

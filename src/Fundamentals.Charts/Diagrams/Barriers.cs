@@ -8,6 +8,17 @@ internal static class Barriers
 {
     public static bool IsBetweenNodes(Fault fault) => fault.Kind is FaultKind.Isolate || fault.Others.Count > 0;
 
+    /// <summary>Returns a fault with the same sides, which also names the clients that go with their home nodes.</summary>
+    public static Fault WithClients(Fault fault, Trace trace)
+    {
+        var homes = trace.Whole.Homes;
+        var others = fault.Kind is FaultKind.Isolate ? [.. trace.Nodes.Except(fault.Nodes)] : fault.Others;
+        return homes.Count == 0 || others.Count == 0 ? fault : Fault.Partition(Side(fault.Nodes), Side(others));
+
+        IEnumerable<string> Side(IReadOnlyList<string> named) =>
+            named.Concat(homes.Keys.Except(fault.Nodes).Except(others).Where(client => named.Contains(homes[client])));
+    }
+
     /// <summary>Says whether a message's ends are on different sides of a fault.</summary>
     public static bool Separates(Fault fault, Message message) =>
         fault.Nodes.Contains(message.From) != fault.Nodes.Contains(message.To)

@@ -32,7 +32,7 @@ internal static class Verification
         if (size > MaxBytes)
             findings.Add(new Finding(execution.Name, "the file", $"it takes {size:N0} bytes, more than {MaxBytes:N0}. Its largest outputs are those with figures; draw fewer points or steps."));
         findings.AddRange(OfCells(execution, (saved, now, number) =>
-            CountProblem(saved, number) ?? OutputComparison.FirstDifference(saved, now)));
+            CountProblem(saved, number) ?? LostNarration.In(now) ?? OutputComparison.FirstDifference(saved, now)));
         return findings;
     }
 

@@ -17,8 +17,8 @@ internal sealed class ActiveFault(FaultInjector injector, int number, Fault faul
     /// <summary>Returns whether the fault applies to messages sent over a link.</summary>
     public bool Affects(Link link) => Fault.Kind switch
     {
-        FaultKind.Isolate => link.Source != link.Target && link.Source.Node is not null && link.Target.Node is not null
-            && (_nodes.Contains(link.From) || _nodes.Contains(link.To)),
+        FaultKind.Isolate => HasSide(link.Source) && HasSide(link.Target)
+            && _nodes.Contains(SideOf(link.From)) != _nodes.Contains(SideOf(link.To)),
         FaultKind.Duplicate => _nodes.Contains(link.From) || _nodes.Contains(link.To),
         FaultKind.PartitionOneWay => Crosses(link.From, link.To),
         _ => Crosses(link.From, link.To) || Crosses(link.To, link.From),
@@ -28,7 +28,13 @@ internal sealed class ActiveFault(FaultInjector injector, int number, Fault faul
 
     public void Dispose() => injector.End(this);
 
-    private bool Crosses(string from, string to) => _nodes.Contains(from) && _others.Contains(to);
+    private bool Crosses(string from, string to) => _nodes.Contains(SideOf(from)) && _others.Contains(SideOf(to));
+
+    private bool HasSide(Endpoint end) => end.Node is not null || injector.Homes.ContainsKey(end.Name);
+
+    // A client goes with its home node, unless the fault names the client.
+    private string SideOf(string name) =>
+        injector.Homes.TryGetValue(name, out var home) && !_nodes.Contains(name) && !_others.Contains(name) ? home : name;
 }
 
 /// <summary>Applies faults that affect a single node.</summary>

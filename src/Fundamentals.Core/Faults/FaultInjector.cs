@@ -4,7 +4,7 @@ namespace Fundamentals.Faults;
 /// <remarks>
 /// Each method that starts a fault returns an <see cref="IDisposable"/>, which ends only that fault. Faults can
 /// overlap, and a link or node recovers when the last fault affecting it ends. Groups can include clients, and a
-/// partition or hold affects only the clients that it names.
+/// partition or hold affects only the clients that it names, and those whose <see cref="Client.Home"/> it names.
 /// </remarks>
 public sealed class FaultInjector
 {
@@ -50,7 +50,10 @@ public sealed class FaultInjector
     /// <inheritdoc cref="PartitionOneWay(IEnumerable{string}, IEnumerable{string})"/>
     public IDisposable PartitionOneWay(string from, string to) => PartitionOneWay([from], [to]);
 
-    /// <summary>Partitions a node from all other nodes. Clients can still reach it.</summary>
+    /// <summary>
+    /// Partitions a node from all other nodes. A client stays on the side of its <see cref="Client.Home"/>, or reaches
+    /// every node if it has none.
+    /// </summary>
     /// <param name="node">The node.</param>
     /// <exception cref="ArgumentException">There is no such node.</exception>
     public IDisposable Isolate(string node) => Begin(Fault.Isolate(node));
@@ -225,6 +228,8 @@ public sealed class FaultInjector
         else if (active.Fault.Others.Count == 0 && active.Fault.Kind != FaultKind.Isolate)
             NodeFaults.Apply(active.Fault, Target(active.Fault), _simulation, _active);
     }
+
+    internal Dictionary<string, string> Homes => _simulation.Trace.Homes;
 
     /// <summary>Returns whether a partition currently blocks a link.</summary>
     internal bool Blocks(Link link) => _partitions.Count > 0 && AnyAffects(_partitions, link);

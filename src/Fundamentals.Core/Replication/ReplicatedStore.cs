@@ -75,4 +75,12 @@ public sealed partial class ReplicatedStore
         _ = this[at];
         return _simulation.AddClient(name, client => script(new StoreClient(client, at, _recorder)));
     }
+
+    /// <inheritdoc cref="Simulation.AddClient(string, string, TimeSpan, Func{Client, Task{string}})"/>
+    public Client AddClient(string name, string at, TimeSpan after, Func<StoreClient, Task<string>> script)
+    {
+        ArgumentNullException.ThrowIfNull(script);
+        _ = this[at];
+        return _simulation.AddClient(name, at, after, client => script(new StoreClient(client, at, _recorder)));
+    }
 }

@@ -9,6 +9,8 @@ public sealed class Client : IReceiver
     /// <summary>The note that is added to the trace when a client's script finishes.</summary>
     public const string Done = "done";
 
+    internal const string TimesOut = "times out";
+
     private static readonly Dropped Late = new(DropReason.Late);
     private static readonly Dropped Unexpected = new(DropReason.Unexpected);
 
@@ -43,6 +45,16 @@ public sealed class Client : IReceiver
 
     /// <summary>Gets whether the script has finished, successfully or not.</summary>
     public bool IsFinished => _finished;
+
+    /// <summary>
+    /// Gets what the script returned, if the client was added with a start time, and is otherwise empty. Until the script
+    /// ends, it's "hasn't finished". After an uncaught failure, it's "times out", "is refused", or "gets an error" for a
+    /// refusal that may have taken effect.
+    /// </summary>
+    public string Result { get; internal set; } = "";
+
+    /// <summary>Gets the node that the client is next to, or an empty string if it was added without one.</summary>
+    public string Home => Simulation.Trace.Homes.GetValueOrDefault(Name, "");
 
     internal IReadOnlyCollection<Wait> Waits => _waits;
 

@@ -10,7 +10,7 @@ namespace Fundamentals.Simulator;
 /// time, ordered by due time and then by when they were scheduled. Add nodes and clients, then call one of the Run
 /// methods. Everything in a run happens on the calling thread.
 /// </remarks>
-public sealed class Simulation : TimeProvider
+public sealed partial class Simulation : TimeProvider
 {
     private const int EventsBetweenInterrupts = 1024;
 
@@ -351,6 +351,7 @@ public sealed class Simulation : TimeProvider
                 next.Run();
                 _underWay = null;
                 ThrowIfFailed();
+                Trace.Invariants?.Check(Now);
                 if (EventCount % EventsBetweenInterrupts == 0)
                     LetInterruptsIn();
             }

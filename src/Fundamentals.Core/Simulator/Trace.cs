@@ -129,6 +129,12 @@ public sealed class Trace
     /// <summary>Gets or sets what ended the run, such as an exception or a violated property, for diagrams to say.</summary>
     internal string? Failure { get; set; }
 
+    /// <summary>Gets or sets the run's invariants, or null if it has none. Only the whole trace has them.</summary>
+    internal Invariants? Invariants { get; set; }
+
+    /// <summary>Gets the node that each client is next to, if it's next to one. Only the whole trace has them.</summary>
+    internal Dictionary<string, string> Homes { get; } = new(StringComparer.Ordinal);
+
     internal void Introduce(string name, bool isClient) => (isClient ? _clients : _nodes).Add(name);
 
     /// <summary>Records an event and returns its ID. With tracing off, this costs one comparison and returns 0.</summary>

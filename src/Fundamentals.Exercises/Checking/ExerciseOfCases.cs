@@ -1,4 +1,5 @@
 using System.Text;
+using Fundamentals.Charts;
 
 namespace Fundamentals.Exercises.Checking;
 
@@ -60,6 +61,9 @@ internal sealed class Exercise<TAnswer, TCase, TResult>(string id, string title,
     /// <summary>Gets how often an answer may look at its input for one case. It must run out long before the work that an answer is given.</summary>
     public int MaxLooks { get; init; } = 1_000_000;
 
+    /// <summary>Gets what draws a picture for the stub's result, if the learner needs one to start from.</summary>
+    public Func<Diagram>? DrawUnsolved { get; init; }
+
     // The reader may interrupt a check while it makes them; the next one is to try again.
     private IReadOnlyList<TCase> Made => _made ??= [.. Cases];
 
@@ -80,15 +84,20 @@ internal sealed class Exercise<TAnswer, TCase, TResult>(string id, string title,
         foreach (var one in Made)
         {
             if (Try(answer, one, thread) is not { } attempt)
-                return new CheckResult(Id, Title, CheckStatus.NotSolved, "Replace the throw with your code, then run the cell again.");
+            {
+                const string message = "Replace the throw with your code, then run the cell again.";
+                return new CheckResult(Id, Title, CheckStatus.NotSolved, message) { Diagram = DrawUnsolved?.Invoke() };
+            }
+
             attempts.Add(attempt);
             if (attempt.IsEndless || attempt.Value is Finding { IsEnough: true })
                 break;
         }
 
-        return attempts.TrueForAll(attempt => attempt.IsRight)
+        var result = attempts.TrueForAll(attempt => attempt.IsRight)
             ? new CheckResult(Id, Title, CheckStatus.Solved, $"{(attempts.Count == 1 ? "Correct." : $"Passed all {attempts.Count} test cases.")} {WhenSolved}")
             : ExplainUnrepeatable(answer, attempts, thread) ?? Explain(attempts);
+        return result with { Diagram = (attempts[^1].Value as Finding)?.Draw?.Invoke() };
     }
 
     // State left over from earlier cases can look like any other mistake, so a wrong answer repeats a case it passed.

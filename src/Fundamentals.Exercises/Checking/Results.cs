@@ -1,4 +1,5 @@
 using System.Collections;
+using Fundamentals.Charts;
 
 namespace Fundamentals.Exercises.Checking;
 
@@ -67,6 +68,9 @@ internal record Finding(string Seen, string? Mistake = null)
 {
     /// <summary>Gets a value indicating whether such a run takes seconds, and says everything, so that no other is made after it.</summary>
     public bool IsEnough { get; init; }
+
+    /// <summary>Gets what draws the run, if the result shows it.</summary>
+    public Func<Diagram>? Draw { get; init; }
 
     /// <summary>Gets the failing input and its expected result, if the run searched for them.</summary>
     public (string Tried, string Expected)? Counterexample { get; init; }

@@ -21,7 +21,10 @@ public sealed partial class RunLayoutTests
             var layout = Figure.Parse(DashboardChart.OfRuns("t", new Axis("time"), runs))["layout"]!;
             var height = Number(layout["height"]) - Number(layout["margin"]!["t"]) - Number(layout["margin"]!["b"]);
             var screen = new Screen(plotWidth, height, fontSize, marginLineLength);
-            RectangleF[] boxes = [.. Labels(layout).Select(label => screen.BoxOf(label, layout))];
+
+            // Labels inside a panel are optional extras, which DashboardRunTests covers.
+            var around = Labels(layout).Where(label => label["yref"].Text() == "paper" || label["ax"] is not null);
+            RectangleF[] boxes = [.. around.Select(label => screen.BoxOf(label, layout))];
 
             var expected = runs[0].Panels.Sum(panel => 1 + panel.Lines.Count)
                 + runs.Sum(run => 2 + run.Faults.DistinctBy(fault => fault.Name).Count());

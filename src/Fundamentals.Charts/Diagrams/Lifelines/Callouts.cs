@@ -60,13 +60,15 @@ internal static class Callouts
         .Concat(scene.Hops.Where(hop => !hop.IsRoutine && scene.Ends(hop)).Select(hop => Explain(hop, scene)))
         .Concat(scene.Remarks.Select(remark => Explain(remark, scene))));
 
-    /// <summary>Gives the author's verdict, or else what made the run fail, or else how the replicas differ.</summary>
+    /// <summary>Gives the author's verdict, what made the run fail, the invariants' verdict, or how the replicas differ.</summary>
     public static Explanation? Verdict(Scene scene)
     {
         if (scene.Options.Verdict is [_, ..] verdict)
             return new(Font.Clean(verdict, 300), scene.Options.IsFailure);
         if (scene.Failure is { } failure)
             return new(Font.Clean(failure, 300), IsHarm: true);
+        if (Explanation.OfInvariants(scene.Trace) is { } judged)
+            return judged;
         if (scene.IsCutShort || scene.Holdings.Freshness.DifferenceAt(scene.To, scene.Lines) is not { } difference)
             return null;
 

@@ -5,7 +5,12 @@ using Fundamentals.Tracing;
 namespace Fundamentals.Charts.Diagrams;
 
 /// <summary>An author's sentence about an event, and whether the event is harm.</summary>
-internal sealed record Explanation(string Text, bool IsHarm);
+internal sealed record Explanation(string Text, bool IsHarm)
+{
+    public static Explanation? OfInvariants(Trace trace) => trace.Whole.Invariants is { } invariants
+        ? new(Font.Clean(invariants.Verdict, 300), IsHarm: invariants.Violation is not null)
+        : null;
+}
 
 /// <summary>One message in a lifelines diagram, and what it did.</summary>
 /// <param name="Flight">Its journey.</param>

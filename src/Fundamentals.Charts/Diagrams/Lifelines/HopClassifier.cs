@@ -86,7 +86,7 @@ internal sealed class HopClassifier(
     private bool IsBackground(Flight flight, bool carries)
     {
         var (message, isFrequent) = (flight.Message, _counts[KindOf(flight)] > RoutineCount);
-        if (options.IsChosen)
+        if (options.IsHandPicked)
             return isFrequent && IsBetweenNodes(flight) && !carries;
         if (IsBetweenNodes(flight))
             return !carries && !effects.LeadsToNews(flight.End) && (isFrequent || IsIdleGossip(flight));

@@ -16,6 +16,11 @@ public sealed record LifelineOptions
     public TimeSpan Until { get; init; }
 
     /// <summary>
+    /// Gets narration for the outcomes that you expect. The first story that the run bears out is told. Default: none.
+    /// </summary>
+    public IReadOnlyList<Story> Stories { get; init; } = [];
+
+    /// <summary>
     /// Gets a function that says why an event matters, or returns null for the others. Each sentence is numbered at its
     /// message, timer, note or fault, and appears only if that event is in the picture. Default: none.
     /// </summary>
@@ -44,8 +49,8 @@ public sealed record LifelineOptions
     public int? MaxSentences { get; init; }
 
     /// <summary>
-    /// Gets the line under the title. Compute it from the run. Default: null, for a line that says so if a node threw
-    /// or the replicas differ.
+    /// Gets the line under the title. Compute it from the run. Default: null, for a line that says so if a node threw,
+    /// or else judges what must <see cref="Simulation.Never"/> happen, or else says how the replicas differ.
     /// </summary>
     public string? Verdict { get; init; }
 
@@ -79,10 +84,16 @@ public sealed record LifelineOptions
     public IReadOnlyList<LifelinePeriod> Periods { get; init; } = [];
 
     /// <summary>Gets a value indicating whether the author, not the diagram, chooses the numbered moments.</summary>
-    internal bool IsChosen => Emphasize is not null || Explain is not null || ExplainHarm is not null;
+    internal bool IsChosen => IsHandPicked || Narration is { Told.Count: > 0 };
+
+    /// <summary>Gets a value indicating whether functions choose them. Unlike a story, those also keep more noise.</summary>
+    internal bool IsHandPicked => Emphasize is not null || Explain is not null || ExplainHarm is not null;
+
+    internal Narration? Narration { get; init; }
 
     internal Explanation? Explanation(TraceEvent? happened) => happened switch
     {
+        { } known when Narration?.Explain(known) is { } told => told,
         { } known when ExplainHarm?.Invoke(known) is [_, ..] harm => new(Font.Clean(harm, 300), IsHarm: true),
         { } known when Explain?.Invoke(known) is [_, ..] why => new(Font.Clean(why, 300), IsHarm: false),
         _ => null,

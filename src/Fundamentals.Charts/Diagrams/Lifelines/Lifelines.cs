@@ -14,9 +14,25 @@ public static class Lifelines
 {
     private const int MaxMessages = 40;
 
+    /// <summary>Draws a scenario, with its <see cref="Simulation.Outcome"/> as the title, or else its faults.</summary>
+    /// <param name="simulation">The simulation, after it has run.</param>
+    /// <param name="options">The stories to tell, what to mark, and how to space time.</param>
+    /// <exception cref="ArgumentException">The trace is off, or an option is invalid.</exception>
+    public static Diagram Of(Simulation simulation, LifelineOptions? options = null)
+    {
+        ArgumentNullException.ThrowIfNull(simulation);
+        var title = simulation.Outcome is [_, ..] outcome ? outcome : simulation.Faults.Schedule.Faults switch
+        {
+            [] => "A run of " + Words.Time(simulation.Now),
+            [var only] => Words.Sentence(only.Fault).TrimEnd('.'),
+            var faults => $"A run with {faults.Count} faults",
+        };
+        return Of(simulation.Trace, title, options);
+    }
+
     /// <summary>Draws a run.</summary>
     /// <param name="trace">The run's trace, or a part of it such as <c>trace.Between(from, to)</c>.</param>
-    /// <param name="title">What the diagram shows.</param>
+    /// <param name="title">What the diagram shows, and the outcome that a <see cref="Story"/> must have.</param>
     /// <param name="options">What to emphasize and mark, and how to space time.</param>
     /// <exception cref="ArgumentException">The title is empty, the trace is off, or an option is invalid.</exception>
     public static Diagram Of(Trace trace, string title, LifelineOptions? options = null)
@@ -37,13 +53,14 @@ public static class Lifelines
                 nameof(options));
         }
 
-        var whole = Scene.Of(trace, options);
+        var narration = Narration.Of(trace, title, options.Stories);
+        var whole = Scene.Of(trace, options with { Narration = narration });
         for (var limit = MaxMessages; ; limit = limit * 3 / 4)
         {
             var scene = whole.Shortened(limit);
             var axis = options.ToScale || limit == 1 ? TimeAxis.ToScale(scene) : TimeAxis.ByEvents(scene, []);
             if (axis.Fits)
-                return new Drawing(scene, Spacing.Choose(scene, axis)).Draw(title);
+                return narration.Mark(new Drawing(scene, Spacing.Choose(scene, axis)).Draw(narration.Title));
         }
     }
 }

@@ -23,19 +23,27 @@ internal sealed record Remark(string Line, TimeSpan At, string Text, string Acti
 /// <summary>Finds a trace's remarks.</summary>
 internal static class Remarks
 {
+    private const string CallTimesOut = "call times out";
+
     public static List<Remark> Of(Trace trace, Holdings holdings, Effects effects, LifelineOptions options)
     {
         var rareTimers = options.IsChosen ? [] : FindRareTimers(trace.Whole);
         List<Remark> remarks = [];
         foreach (var happened in trace.Events)
         {
-            if (happened.Kind == TraceKind.Timeout && !options.IsChosen && !effects.IsAwaited(happened.Message!))
+            if (happened.Kind == TraceKind.Timeout && !options.IsHandPicked && !effects.IsAwaited(happened.Message!)
+                && options.Explanation(happened) is null)
                 continue;
             if (Of(happened, holdings, options, rareTimers) is { } remark
                 && !remarks.TakeLast(2).Any(remark.Repeats))
                 remarks.Add(remark);
         }
 
+        // A client whose result is a timeout would otherwise say so twice.
+        var timeouts = remarks.Where(remark => remark.Text == Client.TimesOut).Select(remark => (remark.Line, remark.At))
+            .ToHashSet();
+        remarks.RemoveAll(remark =>
+            remark is { Text: CallTimesOut, Why: null } && timeouts.Contains((remark.Line, remark.At)));
         if (options.IsChosen || holdings.Restarts.Count == 0 || trace.Events is not [var first, .., var last])
             return remarks;
         foreach (var (before, after) in holdings.Restarts)
@@ -82,7 +90,7 @@ internal static class Remarks
         var (text, action) = happened.Kind switch
         {
             TraceKind.Note => (detail, $"notes “{detail}”"),
-            TraceKind.Timeout => ("call times out", $"gives up on its call to {Words.Name(happened.Message!.To)}"),
+            TraceKind.Timeout => (CallTimesOut, $"gives up on its call to {Words.Name(happened.Message!.To)}"),
             _ => ($"timer: {detail}", $"runs its “{detail}” timer"),
         };
         return new Remark(happened.Node, happened.At, text, action)

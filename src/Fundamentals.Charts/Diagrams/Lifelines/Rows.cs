@@ -23,7 +23,11 @@ internal sealed class Rows
     {
         (_scene, Axis, _ys) = (scene, axis, new double[Math.Max(1, scene.Lines.Count)]);
         foreach (var span in scene.Faults)
-            _barriers[span] = [.. Barriers.RowsBelow(span.Fault, scene.Lines, scene.Trace.Nodes)];
+        {
+            var sides = Barriers.WithClients(span.Fault, scene.Trace);
+            _barriers[span] = [.. Barriers.RowsBelow(sides, scene.Lines, scene.Trace.Nodes)];
+        }
+
         foreach (var period in scene.Periods)
         {
             if (!scene.Holdings.Has(period.Line)
@@ -127,7 +131,8 @@ internal sealed class Rows
             return new(from, hop.Refusal is null ? to : to with { Y = to.Y - (direction * 5) });
         var y = to.Y - (direction * 14);
         foreach (var span in _scene.Faults.Where(span => hop.Flight.Dropped?.Reason is DropReason.Cut
-            && span.From <= hop.Ended && hop.Sent <= span.To && Barriers.Separates(span.Fault, hop.Message)))
+            && span.From <= hop.Ended && hop.Sent <= span.To
+            && Barriers.Separates(Barriers.WithClients(span.Fault, _scene.Trace), hop.Message)))
         {
             foreach (var barrier in BoxesOf(span))
                 y = (barrier.Middle().Y - from.Y) * (y - barrier.Middle().Y) > 0 ? barrier.Middle().Y : y;

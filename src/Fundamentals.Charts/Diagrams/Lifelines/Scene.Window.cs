@@ -17,8 +17,10 @@ internal sealed partial record Scene
 
     private Scene Focus(int limit, Scene start)
     {
+        var broken = Trace.Whole.Invariants?.Violation?.At;
         var harm = Hops.Where(hop => hop.IsHarm).Select(hop => (TimeSpan?)hop.Ended)
             .Concat(Remarks.Where(remark => remark.Why is { IsHarm: true }).Select(remark => (TimeSpan?)remark.At)).Min()
+            ?? (broken >= From && broken < To ? broken : null)
             ?? (Options.IsFailure || Failure is not null ? To : null);
         if ((harm ?? Faults.FirstOrDefault(fault => fault.Begin >= From)?.Begin) is not { } focus)
             return start;

@@ -113,11 +113,29 @@ internal sealed partial record Scene(
     private static List<string> Arrange(List<string> names, Trace trace, IReadOnlyList<Flight> flights)
     {
         var nodes = trace.Nodes.Where(names.Contains).ToList();
+        if (trace.Whole.Homes.Count > 0)
+            nodes = WithTheirClients(nodes, names, trace.Whole);
         var clients = names.Except(nodes).ToList();
         var called = clients.ConvertAll(client =>
             nodes.IndexOf(flights.FirstOrDefault(flight => flight.Message.From == client)?.Message.To ?? ""));
         var alternates = called.Distinct().Count() == 1;
         var below = clients.Where((_, i) => alternates ? i % 2 == 1 : 2 * called[i] >= nodes.Count).ToList();
         return [.. clients.Except(below), .. nodes, .. below];
+    }
+
+    // With each side of the first partition together, clients included, it takes only one barrier to show it.
+    private static List<string> WithTheirClients(List<string> nodes, List<string> names, Trace trace)
+    {
+        var side = trace.Events.Select(happened => (happened.Detail as FaultChange)?.Fault).OfType<Fault>()
+            .FirstOrDefault(Barriers.IsBetweenNodes)?.Nodes ?? [];
+        List<string> lines = [];
+        foreach (var (index, node) in nodes.GroupBy(side.Contains).SelectMany(group => group).Index())
+        {
+            var clients = names.FindAll(name => trace.Homes.GetValueOrDefault(name) == node);
+            var above = nodes.Count == 1 ? (clients.Count + 1) / 2 : 2 * index < nodes.Count ? clients.Count : 0;
+            lines.AddRange([.. clients[..above], node, .. clients[above..]]);
+        }
+
+        return lines;
     }
 }

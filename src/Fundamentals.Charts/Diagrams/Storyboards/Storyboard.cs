@@ -10,7 +10,8 @@ namespace Fundamentals.Charts;
 /// </remarks>
 public static class Storyboard
 {
-    private const int MaxMoments = 8;
+    internal const int MaxMoments = 8;
+
     private const int MaxNodes = 7;
     private const int MaxCaptionLength = 300;
     private const double Gap = 14;
@@ -20,7 +21,7 @@ public static class Storyboard
     /// <param name="title">What the diagram shows.</param>
     /// <param name="moments">
     /// One to eight times since the start, in order, each with a heading. A panel includes what happened at that time.
-    /// With none, it shows the start, the last note of each of the first six clients, and the end.
+    /// With none, it shows the start, each client's last note, new leaders, faults and the end.
     /// </param>
     /// <exception cref="ArgumentException">The title is empty, there's no state, or the moments are wrong.</exception>
     public static Diagram Of(Trace trace, string title, params IReadOnlyList<(TimeSpan At, string Heading)> moments) =>
@@ -35,7 +36,28 @@ public static class Storyboard
         ArgumentNullException.ThrowIfNull(trace);
         ArgumentNullException.ThrowIfNull(moments);
         var uncaptioned = moments.Select(moment => new CaptionedMoment(moment.At, moment.Heading, Caption: ""));
-        return WithCaptions(trace, title, moments.Count > 0 ? [.. uncaptioned] : DefaultMoments(trace), colorOf);
+        return WithCaptions(trace, title, moments.Count > 0 ? [.. uncaptioned] : DefaultMoments.Of(trace), colorOf);
+    }
+
+    /// <summary>
+    /// Draws a panel for each sentence of the first story that the run bears out, or else the default moments.
+    /// </summary>
+    /// <param name="trace">The run's trace.</param>
+    /// <param name="outcome">The factual title, such as <see cref="Simulation.Outcome"/>.</param>
+    /// <param name="stories">Narration for the outcomes that you expect, with up to eight sentences each.</param>
+    /// <param name="colorOf">Gives a value's color, like <see cref="LifelineOptions.ColorOf"/>.</param>
+    /// <exception cref="ArgumentException">The outcome is empty, there's no state, or the story is too long.</exception>
+    public static Diagram WithStories(
+        Trace trace, string outcome, IReadOnlyList<Story> stories, Func<string, int>? colorOf = null)
+    {
+        ArgumentNullException.ThrowIfNull(trace);
+        ArgumentException.ThrowIfNullOrWhiteSpace(outcome);
+        ArgumentNullException.ThrowIfNull(stories);
+        var narration = Narration.Of(trace, outcome, stories);
+        var moments = narration.Told.ConvertAll(told => new CaptionedMoment(
+            told.Event.At, told.Step.Heading ?? told.Event.Text, told.Step.Sentence!, told.Step.IsHarm));
+        return narration.Mark(
+            WithCaptions(trace, narration.Title, moments.Count > 0 ? moments : DefaultMoments.Of(trace), colorOf));
     }
 
     /// <summary>Draws a run with your own captions, which can say why. Compute any that depend on its result.</summary>
@@ -70,7 +92,7 @@ public static class Storyboard
             ? "Each row is a node's log, colored by term. The node knows that the entries before its bar are committed."
             : "Each row shows what one node holds.";
         var failure = moments[^1].At >= trace.States[^1].At ? trace.Whole.Failure : null;
-        return Draw(title, howToRead, panels, colorOf, failure);
+        return Draw(title, howToRead, panels, colorOf, failure, Explanation.OfInvariants(trace));
     }
 
     /// <summary>Lists the values in the order in which they first appear, which gives each its color.</summary>
@@ -82,14 +104,17 @@ public static class Storyboard
 
     /// <summary>Draws panels that all have the same nodes.</summary>
     internal static Diagram Draw(
-        string title, string howToRead, List<Panel> panels, Func<string, int>? colorOf = null, string? failure = null)
+        string title, string howToRead, List<Panel> panels, Func<string, int>? colorOf = null, string? failure = null,
+        Explanation? verdict = null)
     {
         var nodes = panels[0].Nodes.ConvertAll(node => node.Name);
         panels = panels.ConvertAll(panel => panel with { Nodes = [.. panel.Nodes.Take(MaxNodes)] });
         var canvas = new Canvas(Canvas.UsualWidth);
-        var bottom = canvas.Heading(title, howToRead);
+        var bottom = canvas.Heading(title, howToRead, verdict);
         var width = (canvas.Width - (2 * Canvas.Margin) - Gap) / 2;
         var sentences = new List<string> { $"{Font.Clean(title, 200).TrimEnd('.')}." };
+        if (verdict is not null)
+            sentences.Add(verdict.Text);
         var drawing = new PanelDrawing(canvas, panels, width, colorOf ?? ValuesOf(panels).IndexOf);
         var steps = new List<DiagramStep>();
         foreach (var row in panels.Index().Chunk(2))
@@ -124,17 +149,6 @@ public static class Storyboard
         }
 
         return canvas.ToDiagram(bottom, string.Join('\n', sentences));
-    }
-
-    private static List<CaptionedMoment> DefaultMoments(Trace trace)
-    {
-        var results = trace.Events
-            .Where(happened => happened is { Kind: TraceKind.Note, Detail: not Client.Done }
-                && !trace.Nodes.Contains(happened.Node))
-            .Reverse().DistinctBy(note => note.Node).Reverse().Take(MaxMoments - 2)
-            .Select(note => new CaptionedMoment(note.At, $"{note.Node}: {note.Detail}", Caption: ""));
-        var end = trace.Events is [.., var last] ? last.At : TimeSpan.Zero;
-        return [new(TimeSpan.Zero, "At the start", Caption: ""), .. results, new(end, "In the end", Caption: "")];
     }
 
     private static NodeState StateAt(string node, IEnumerable<StateChange> changes, CaptionedMoment moment)

@@ -44,11 +44,13 @@ public sealed class PresenterTests(SampleBook book)
         var page = open.Page;
         await open.Button("B. Read two.").ClickAsync();
         await open.EditCellAsync("exercise", "MySolution()");
-        var before = await page.EvaluateAsync<string>(Storage);
-        Assert.Contains("MySolution", before);
 
+        // The page saves its bookmark a moment after scrolling, or when it's left.
+        await page.EvaluateAsync($"addEventListener('pagehide', () => {{ window.name = {Storage}; }})");
         await page.GetByRole(AriaRole.Link, new() { Name = "Present" }).ClickAsync();
         await open.AtAsync("1.0");
+        var before = await page.EvaluateAsync<string>("window.name");
+        Assert.Contains("MySolution", before);
         Assert.DoesNotContain("False", await open.PressAsync("ArrowRight", "2.0"));
         await open.EditCellAsync("enough", "replicas > 2");
         await open.PressAsync("PageDown", "2.0");

@@ -1,0 +1,101 @@
+namespace Fundamentals.Simulator;
+
+// What a short scenario needs: clients that end with a result, and what must never happen.
+public sealed partial class Simulation
+{
+    /// <summary>Creates an empty simulation for a run that you'll draw, with <see cref="RecordState"/> on.</summary>
+    /// <param name="seed">The seed for all randomness in the simulation.</param>
+    /// <param name="latency">How long a message takes, one way, on links that have no options of their own.</param>
+    /// <param name="timeout">How long a client waits for a response, unless its call says otherwise.</param>
+    public Simulation(ulong seed, Latency latency, TimeSpan timeout)
+        : this(seed, new SimulationOptions { Link = new() { Latency = latency }, CallTimeout = timeout }) =>
+        RecordState();
+
+    /// <summary>
+    /// Gets the clients' results as one sentence, such as "Ann gets the ticket, and Bob times out". It's empty if no
+    /// client was added with a script that returns a <see cref="Client.Result"/>.
+    /// </summary>
+    public string Outcome =>
+        _clients.FindAll(client => client.Result != "").ConvertAll(client => $"{client.Name} {client.Result}") switch
+        {
+            [] => "",
+            [var only] => only,
+            [.. var first, var last] => $"{string.Join(", ", first)}, and {last}",
+        };
+
+    /// <summary>Gets the first thing that happened although it must <see cref="Never"/> happen, or null.</summary>
+    public string? Violation => Trace.Invariants?.Violation?.What;
+
+    /// <summary>
+    /// Adds a client that starts later and ends with a <see cref="Client.Result"/>. A timeout or refusal that its script
+    /// doesn't catch becomes that result, instead of ending the run.
+    /// </summary>
+    /// <param name="name">The client's name. Must be unique among nodes and clients.</param>
+    /// <param name="after">How long from now the script starts. Must not be negative.</param>
+    /// <param name="script">Returns the words that follow the client's name, such as "gets the ticket".</param>
+    public Client AddClient(string name, TimeSpan after, Func<Client, Task<string>> script)
+    {
+        ArgumentNullException.ThrowIfNull(script);
+        ArgumentOutOfRangeException.ThrowIfLessThan(after, TimeSpan.Zero);
+        var added = AddClient(name, async client =>
+        {
+            await client.Delay(after);
+            client.Result = await RunToResult(client, script);
+            if (client.Result != "")
+                client.Note(client.Result);
+        });
+        added.Result = "hasn't finished";
+        return added;
+    }
+
+    /// <summary>
+    /// Adds a client next to a node. It's on that node's side of every partition, isolation or hold that doesn't name the
+    /// client itself. A timeout or refusal that its script doesn't catch becomes its <see cref="Client.Result"/>.
+    /// </summary>
+    /// <param name="name">The client's name. Must be unique among nodes and clients.</param>
+    /// <param name="at">The node, which becomes the client's <see cref="Client.Home"/>.</param>
+    /// <param name="after">How long from now the script starts. Must not be negative.</param>
+    /// <param name="script">Returns the words that follow the client's name, such as "gets the ticket".</param>
+    /// <exception cref="ArgumentException">There is no such node.</exception>
+    public Client AddClient(string name, string at, TimeSpan after, Func<Client, Task<string>> script)
+    {
+        if (Network.Find(at).Node is null)
+            throw new ArgumentException($"{at} is a client. Put {name} next to a node.", nameof(at));
+        var client = AddClient(name, after, script);
+        Trace.Homes.Add(name, at);
+        return client;
+    }
+
+    /// <summary>
+    /// States an invariant as what must never happen. The run goes on if it does, and <see cref="Violation"/> and the
+    /// diagrams report it.
+    /// </summary>
+    /// <param name="what">The harm, such as "the seat is sold twice".</param>
+    /// <param name="happens">
+    /// Is called now and after every later event. To judge only how a run ends, state the invariant after the run.
+    /// </param>
+    public void Never(string what, Func<bool> happens)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(what);
+        ArgumentNullException.ThrowIfNull(happens);
+        (Trace.Invariants ??= new()).Add(what, happens);
+        Trace.Invariants.Check(Now);
+    }
+
+    private static async Task<string> RunToResult(Client client, Func<Client, Task<string>> script)
+    {
+        try
+        {
+            return await script(client) ?? "";
+        }
+        catch (Exception error) when (
+            error is TimeoutException or OperationCanceledException { InnerException: TimeoutException })
+        {
+            return Client.TimesOut;
+        }
+        catch (UnavailableException refusal)
+        {
+            return refusal.HadNoEffect ? "is refused" : "gets an error";
+        }
+    }
+}
