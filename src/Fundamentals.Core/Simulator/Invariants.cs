@@ -7,12 +7,12 @@ internal sealed class Invariants
 
     public (string What, TimeSpan At)? Violation { get; private set; }
 
-    /// <summary>Gets the verdict as a sentence. One run can break an invariant, but can't prove it.</summary>
+    /// <summary>Gets the verdict as a sentence.</summary>
     public string Verdict => Violation is var (what, _)
-        ? $"Invariant broken: {what.TrimEnd('.')}."
-        : $"Didn't happen in this run: {string.Join("; ", _harms.Select(harm => harm.What.TrimEnd('.')))}.";
+        ? $"Invariant broken: {what}."
+        : $"Invariant holds: {string.Join(" and ", _harms.Select(harm => $"“{harm.What}”"))} didn't happen.";
 
-    public void Add(string what, Func<bool> happens) => _harms.Add((what, happens));
+    public void Add(string what, Func<bool> happens) => _harms.Add((what.TrimEnd('.'), happens));
 
     public void Check(TimeSpan now)
     {

@@ -43,7 +43,7 @@ public sealed class StoryTests
         {
             Assert.StartsWith("Ann saves, and Bob times out", diagram.AltText);
             Assert.DoesNotContain("Told.", diagram.AltText);
-            Assert.Contains("Didn't happen in this run: Bob misses a write", diagram.AltText);
+            Assert.Contains("Invariant holds", diagram.AltText);
         });
 
     [Theory]
