@@ -85,6 +85,9 @@ switch (args)
     case ["live", var chromium, .. var notebooks]:
         await LiveCosts.PrintAsync(chromium, notebooks);
         return;
+    case ["core-paths", var chromium, var release, .. var notebooks]:
+        await CorePathCosts.PrintAsync(chromium, release, notebooks);
+        return;
     case ["editor", var chromium, var notebook]:
         await EditorCosts.PrintAsync(chromium, notebook);
         return;

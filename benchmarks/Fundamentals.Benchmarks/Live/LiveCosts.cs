@@ -11,13 +11,13 @@ internal sealed class LiveCosts : IAsyncDisposable
 {
     private const int SmallCells = 20;
 
-    private readonly FolderServer _server = new(Path.GetFullPath("artifacts"), EnginePage.Html);
+    private readonly FolderServer _server;
     private readonly IPlaywright _playwright;
     private readonly IBrowser _browser;
     private readonly ICDPSession _processes;
 
-    private LiveCosts(IPlaywright playwright, IBrowser browser, ICDPSession processes) =>
-        (_playwright, _browser, _processes) = (playwright, browser, processes);
+    private LiveCosts(IPlaywright playwright, IBrowser browser, ICDPSession processes, FolderServer server) =>
+        (_playwright, _browser, _processes, _server) = (playwright, browser, processes, server);
 
     /// <summary>Measures and prints. To be called in the folder of the repository, after the engine was published.</summary>
     /// <param name="chromium">The browser's program.</param>
@@ -38,13 +38,25 @@ internal sealed class LiveCosts : IAsyncDisposable
     }
 
     /// <summary>Starts the browser, and a server for the published engine.</summary>
-    public static async Task<LiveCosts> LaunchAsync(string chromium)
+    public static async Task<LiveCosts> LaunchAsync(string chromium, string checkout = ".")
     {
-        if (!Directory.Exists("artifacts/live"))
+        var artifacts = Path.GetFullPath(Path.Combine(checkout, "artifacts"));
+        if (!Directory.Exists(Path.Combine(artifacts, "live")))
             throw new InvalidOperationException("Run `dotnet publish src/Fundamentals.Browser -c Release` first.");
         var playwright = await Playwright.CreateAsync();
         var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--no-sandbox", "--disable-gpu"] });
-        return new LiveCosts(playwright, browser, await browser.NewBrowserCDPSessionAsync());
+        return new LiveCosts(playwright, browser, await browser.NewBrowserCDPSessionAsync(), new(artifacts, EnginePage.Html));
+    }
+
+    /// <summary>Times each of some cells, in seconds, in a new engine that has started.</summary>
+    public async Task<List<(double Clock, double Processor)>> TimeEachAsync(IEnumerable<string> cells)
+    {
+        await using var context = await _browser.NewContextAsync();
+        var page = await OpenAndRunAsync(context, ["1 + 1"]);
+        List<(double, double)> times = [];
+        foreach (var code in cells)
+            times.Add(await InBrowserAsync(() => RunOrThrowAsync(page, code)));
+        return times;
     }
 
     /// <summary>Times a check in a new engine that has run only its prerequisites, in seconds.</summary>
@@ -76,12 +88,14 @@ internal sealed class LiveCosts : IAsyncDisposable
     {
         var page = await EnginePage.OpenAsync(context, _server.Address);
         foreach (var code in cells)
-        {
-            if (!(await page.RunAsync(code)).Ok)
-                throw new InvalidOperationException($"{await page.LastOutputsAsync()}\nin this cell:\n{code}");
-        }
-
+            await RunOrThrowAsync(page, code);
         return page;
+    }
+
+    private static async Task RunOrThrowAsync(EnginePage page, string code)
+    {
+        if (!(await page.RunAsync(code)).Ok)
+            throw new InvalidOperationException($"{await page.LastOutputsAsync()}\nin this cell:\n{code}");
     }
 
     private async Task StartAsync()
@@ -118,9 +132,6 @@ internal sealed class LiveCosts : IAsyncDisposable
     {
         var document = NotebookDocument.Load(notebook);
         var cells = document.Cells.Where(NotebookRunner.IsRunnable).Select(cell => cell.Source).ToList();
-        var coreCount = document.Cells
-            .TakeWhile(cell => !cell.Source.StartsWith("## Going deeper", StringComparison.Ordinal))
-            .Count(NotebookRunner.IsRunnable);
         await using var context = await _browser.NewContextAsync();
         var page = await EnginePage.OpenAsync(context, _server.Address);
         await page.RunAsync("1 + 1");
@@ -135,13 +146,6 @@ internal sealed class LiveCosts : IAsyncDisposable
 
         var name = Path.GetFileNameWithoutExtension(notebook);
         Console.WriteLine($"| {name}: all {cells.Count} cells, s | {Sum(there)} | {Sum(here)} | |");
-        if (coreCount < cells.Count)
-        {
-            var (slowest, time) = there[..coreCount].Index().MaxBy(cell => cell.Item.Clock);
-            Console.WriteLine($"| core path, s | {Sum(there[..coreCount])} | {Sum(here[..coreCount])} | 20 |");
-            Console.WriteLine($"| its longest cell, s | cell {slowest + 1}: {time.Clock:F1} | | 3 |");
-        }
-
         var slow = there.Select((time, i) => (Cell: i + 1, time.Processor)).Where(cell => cell.Processor > 5).Select(cell => $"{cell.Cell} ({cell.Processor:F0})").ToList();
         var (longest, seconds) = there.Select((time, i) => (i + 1, time.Processor)).MaxBy(cell => cell.Processor);
         Console.WriteLine($"| longest cell, processor s | cell {longest}: {seconds:F1}{(slow.Count > 1 ? "; over 5: " + string.Join(", ", slow) : "")} | {here.Max(time => time.Processor):F1} | 5 |");

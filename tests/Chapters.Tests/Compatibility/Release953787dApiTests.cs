@@ -2,7 +2,7 @@ using System.Xml.Linq;
 
 namespace Chapters.Tests.Compatibility;
 
-/// <summary>The API of release 953787d is intact, apart from what docs/upgrading.md lists.</summary>
+/// <summary>The API of release 953787d is intact, apart from what docs/upgrading.md and differences.md list.</summary>
 [Collection(Releases.Collection)]
 public sealed class Release953787dApiTests(Releases releases)
 {

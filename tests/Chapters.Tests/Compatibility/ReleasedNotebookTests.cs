@@ -2,7 +2,7 @@ using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests.Compatibility;
 
-/// <summary>Notebooks written against a release give the same results, except as docs/upgrading.md lists.</summary>
+/// <summary>Notebooks written against a release give the same results, except as differences.md lists.</summary>
 [Collection(Releases.Collection)]
 [Trait("Runs", "InCi")]
 public sealed class ReleasedNotebookTests(Releases releases)
@@ -61,7 +61,7 @@ public sealed class ReleasedNotebookTests(Releases releases)
 
         Assert.True(
             differences.Keys.ToHashSet().SetEquals(documented),
-            $"The table '{table}' in docs/upgrading.md lists [{string.Join(", ", documented)}], but these cells differ:\n"
+            $"The table '{table}' in differences.md lists [{string.Join(", ", documented)}], but these cells differ:\n"
             + string.Join('\n', differences.Values));
     }
 }

@@ -2,10 +2,14 @@ using System.Text.RegularExpressions;
 
 namespace Chapters.Tests.Compatibility;
 
-/// <summary>The tables of docs/upgrading.md, which list every accepted difference from a release.</summary>
+/// <summary>The tables of docs/upgrading.md and differences.md, which list every accepted difference from a release.</summary>
 internal static partial class UpgradingPage
 {
-    private static readonly string[] Lines = File.ReadAllLines(Path.Combine(Book.Root, "docs", "upgrading.md"));
+    private static readonly string[] Lines =
+    [
+        .. File.ReadLines(Path.Combine(Book.Root, "docs", "upgrading.md")),
+        .. File.ReadLines(Path.Combine(Book.Root, "tests", "Chapters.Tests", "Compatibility", "differences.md")),
+    ];
 
     /// <summary>Pairs each name in the first column of a table with each name in its second column.</summary>
     /// <param name="heading">The heading of the table's first column.</param>

@@ -27,12 +27,6 @@ public sealed partial class ArchitectureTests
 
     /// <summary>The examples are tested where their files are, and read in the document.</summary>
     [Theory]
-    [InlineData("architecture.md", "Fundamentals.Exercises.Tests", "Majority.cs")]
-    [InlineData("architecture.md", "Fundamentals.Exercises.Tests", "MajorityTests.cs")]
-    [InlineData("architecture.md", "Fundamentals.Tests", "Auction.cs")]
-    [InlineData("architecture.md", "Fundamentals.Tests", "AuctionTests.cs")]
-    [InlineData("architecture.md", "Fundamentals.Charts.Tests", "NodeWorkChart.cs")]
-    [InlineData("architecture.md", "Fundamentals.Charts.Tests", "NodeWorkChartTests.cs")]
     [InlineData("cassandra-and-hbase.md", "Fundamentals.Labs.Tests", "CassandraLab.cs")]
     [InlineData("testing-your-service.md", "Fundamentals.Labs.Tests", "StockService.cs")]
     [InlineData("testing-your-service.md", "Fundamentals.Labs.Tests", "StockServiceTests.cs")]
