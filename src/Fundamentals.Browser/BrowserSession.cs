@@ -48,7 +48,10 @@ internal sealed class BrowserSession
         Assertions.Install();
         LibraryHooks.Install();
         var references = new LoadedLibraries(libraries, Folder);
-        var chain = new ScriptChain(references, new CellSourceResolver(Folder), new SessionLoadContext());
+        var chain = new ScriptChain(references, new CellSourceResolver(Folder), new SessionLoadContext())
+        {
+            DisplayedMembers = [nameof(Exercises.Exercise<>.Check), nameof(Exercises.Exercise.Hint)],
+        };
         await chain.Compile(new CellPart("preamble", CellSteps.Preamble + "\n_ = 0;")).Single().RunAsync();
         return new BrowserSession(chain, new CellSteps(chain, references.FullPath), new OutputMessages(name), progress)
         {

@@ -204,8 +204,25 @@ internal sealed class CellChecks : CSharpSyntaxWalker
         }
         else if (_meaning is not null && _inQuery == 0)
         {
-            Lambda(lambda, expression!);
+            // Finding a lambda's type binds its statement a second time, which takes a sixth of a chapter's time in a
+            // browser. Stop ends the whole engine there, so a lambda needs its check only against recursion.
+            if (OperatingSystem.IsBrowser() && !MayCallItself(lambda))
+                Visit(expression);
+            else
+                Lambda(lambda, expression!);
         }
+    }
+
+    // Recursion through a method meets that method's check. Without one, the lambda has to be kept in a variable.
+    private static bool MayCallItself(SyntaxNode lambda)
+    {
+        var keepers = lambda.Ancestors().TakeWhile(node => node is not StatementSyntax).Select(node => node switch
+        {
+            AssignmentExpressionSyntax { Parent: not InitializerExpressionSyntax } assignment => assignment.Left,
+            _ => node as VariableDeclaratorSyntax as SyntaxNode,
+        }).OfType<SyntaxNode>().Select(keeper => keeper.GetFirstToken().ValueText).ToList();
+        return lambda.Parent is not (ArgumentSyntax or AssignmentExpressionSyntax { Parent: InitializerExpressionSyntax })
+            || lambda.DescendantTokens().Any(token => keepers.Contains(token.ValueText));
     }
 
     private void Lambda(AnonymousFunctionExpressionSyntax lambda, ExpressionSyntax expression)

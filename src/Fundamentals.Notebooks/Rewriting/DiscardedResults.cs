@@ -14,13 +14,16 @@ internal static class DiscardedResults
     private const string AttributeName = "DisplayWhenDiscardedAttribute";
 
     /// <summary>Wraps each such call in <see cref="CellDisplay.display"/>. Returns null if there are none.</summary>
-    public static TextEdits? Display(CompilationUnitSyntax root, Lazy<SemanticModel> model)
+    /// <param name="root">The cell.</param>
+    /// <param name="model">Its meaning, which is slow to ask for.</param>
+    /// <param name="members">The names of all marked members, or null if they aren't known.</param>
+    public static TextEdits? Display(CompilationUnitSyntax root, Lazy<SemanticModel> model, string[]? members = null)
     {
         var edits = new TextEdits();
         foreach (var global in root.Members.OfType<GlobalStatementSyntax>())
         {
             if (global.Statement is ExpressionStatementSyntax { SemicolonToken.IsMissing: false } statement
-                && IsMarked(statement.Expression, model))
+                && IsMarked(statement.Expression, model, members))
             {
                 var display = $"global::{typeof(CellDisplay).FullName}.{nameof(CellDisplay.display)}";
                 edits.Insert(statement.Expression.SpanStart, $"{display}(");
@@ -31,8 +34,10 @@ internal static class DiscardedResults
         return edits.IsEmpty ? null : edits;
     }
 
-    private static bool IsMarked(ExpressionSyntax expression, Lazy<SemanticModel> model) =>
-        expression is InvocationExpressionSyntax
+    private static bool IsMarked(ExpressionSyntax expression, Lazy<SemanticModel> model, string[]? members) =>
+        expression is InvocationExpressionSyntax call
+        && (call.Expression is not MemberAccessExpressionSyntax access
+            || members?.Contains(access.Name.Identifier.ValueText) != false)
         && model.Value.GetSymbolInfo(expression).Symbol is IMethodSymbol { ReturnsVoid: false } method
         && method.GetAttributes().Any(attribute => attribute.AttributeClass?.Name == AttributeName);
 }

@@ -40,6 +40,9 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
     private CSharpCompilation? _last;
     private int _compiled;
 
+    /// <summary>Gets the names of the members with <see cref="DiscardedResults"/>, if the libraries are fixed.</summary>
+    public string[]? DisplayedMembers { get; init; }
+
     /// <summary>Tells whether an assembly is what a cell was compiled to.</summary>
     public static bool IsCell(Assembly? assembly) => assembly?.FullName?.StartsWith(AssemblyPrefix, StringComparison.Ordinal) == true;
 
@@ -145,7 +148,8 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
         CheckReferences(plain, part, references);
         var number = _compiled + 1;
         var model = new Lazy<SemanticModel>(() => Compilation(number, plain, References(part)).GetSemanticModel(plain));
-        if (part.DisplaysDiscarded && DiscardedResults.Display(plain.GetCompilationUnitRoot(cancellationToken), model) is { } shown)
+        if (part.DisplaysDiscarded
+            && DiscardedResults.Display(plain.GetCompilationUnitRoot(cancellationToken), model, DisplayedMembers) is { } shown)
             return Compile(part with { Code = shown.Apply(part.Code), DisplaysDiscarded = false }, origin.Then(shown), dialect, cancellationToken);
         using var image = new MemoryStream();
         using var symbols = new MemoryStream();

@@ -35,6 +35,10 @@ public sealed partial class LiveEngineTests(LiveEngine engine, SessionWithTheCou
         Assert.Null((await page.RunAsync("throw new NotSupportedException();")).Unsupported);
         Assert.True((await page.RunAsync("#!import \"../../setup.csx\"\nProgressFile.Here.MarkSolved(\"0.1\");")).Ok);
         Assert.Contains("\"0.1\"", await page.ProgressAsync(), StringComparison.Ordinal);
+        await AssertFailsAsync("InsufficientExecutionStackException", "Func<int, int> f = n => f(n + 1) + 1; f(0)");
+        await AssertFailsAsync("InsufficientExecutionStackException", "f = new Func<int, int>(n => f(n + 1) + 1); f(0)");
+        await page.RunAsync("Chapter00.DroppedMessages.Check(_ => []);");
+        Assert.Contains("Not right yet", await page.LastOutputsAsync(), StringComparison.Ordinal);
         var (loaded, total) = await page.LoadedAsync();
         Assert.Equal(total, loaded);
         Assert.InRange(engine.Bytes, total, 12_000_000);
