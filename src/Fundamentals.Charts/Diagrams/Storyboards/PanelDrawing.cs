@@ -106,7 +106,7 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
         }
         else if (Words.State(state with { Value = null }) is { } role)
         {
-            var (leads, text) = (state.Role == "leader", Font.Small.Fit(role, NameWidth - 16));
+            var (leads, text) = (state.Role is "leader" or "primary", Font.Small.Fit(role, NameWidth - 16));
             var line = state.Term is { } term ? Hue.OfVersion(term - 1).Line : Ink.Text;
             if (leads)
                 canvas.Rectangle(new(below.X - 2, below.Y - 9, Font.Small.WidthOf(text) + 12, 18), line, radius: 9);
