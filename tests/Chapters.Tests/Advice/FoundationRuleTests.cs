@@ -9,13 +9,13 @@ public sealed class FoundationRuleTests : IAsyncLifetime
     private const string Carts = "messages store-run end-of-a-race versioned-cart versioned draw-retries versioned-run";
     private const string Payments = "simulate world-run naive buy-run retry-loop key-check naive-run retry-run key-table";
     private const string Retry = "simulate world-run draw-payment buy-run retry-loop key-check single-charge";
-    private const string Stores = "messages replica local-store shop draw majority-store";
-    private const string Sale = $"{Stores} available-run sale serve-run";
-    private const string Atms = $"{Stores} available-run atms money-table";
-    private const string Cards = "system replica ask-all replay draw";
-    private const string Sessions = "database replay session";
+    private const string Stores = "messages replica local-store draw majority-store";
+    private const string Sale = $"{Stores} sale draw-sales serve-run";
+    private const string Atms = $"{Stores} atms money-table";
+    private const string Cards = "system replica ask-all replay draw shop fast";
+    private const string Sessions = "database replay first-run session";
     private const string Regions = "database region eventual-region causal-region";
-    private const string Laptop = $"{Regions} ship ship-causal";
+    private const string Laptop = $"{Regions} people ship ship-eventual ship-causal";
 
     private readonly Session _session = new();
 
@@ -46,15 +46,12 @@ public sealed class FoundationRuleTests : IAsyncLifetime
         AssertEditShowsAsync("01-fallacies", cells, find, replace, result);
 
     [Theory]
-    [InlineData($"{Stores} majority-run", ", await firstRemoteCall]", "]", "Bob gets the ticket")]
-    [InlineData(Sale, ".Max()!", ".First()", "30% fail, up to 9.9 s stale")]
-    [InlineData(Sale, "AskMajority<string>(", "app.Call(city, ", "30% fail, up to 0.1 s stale")]
-    [InlineData(Sale, "await Task.WhenAny(remoteCalls)", "Task.FromResult((await Task.WhenAll(remoteCalls))[0])", "100% fail")]
+    [InlineData($"{Stores} majority-run", "pending.Count / 2 + 1", "1", "Invariant broken")]
+    [InlineData(Sale, ".Max()!", ".First()", "30% fail, 9.95 s stale")]
+    [InlineData(Sale, "AskMajority<string>(", "app.Call(app.Home, ", "30% fail, 0.01 s stale")]
     [InlineData(Atms, "node.Send(city, new Put(held));", "{ }", "20 or 100 or 30")]
-    [InlineData(Atms, "put.Copy.CompareTo(held) > 0", "true", "AP +gets 80 euros +gets 70 euros +(?!30\n| )")]
-    [InlineData($"{Stores} available-run", "100.Milliseconds", "30.Milliseconds", "60 ms Paris → Tokyo: Put sold out \\(lost")]
-    [InlineData(Sale, "await firstRemoteCall]", ".. await Task.WhenAll(remoteCalls)]", "100% fail")]
-    [InlineData($"{Atms} money-story", "balance < euros", "euros < 75", "pays out 80 euros, and the balance ends at 20")]
+    [InlineData(Atms, "put.Copy.CompareTo(held) > 0", "true", "AP +Ann gets 80 euros, and Bob gets 70 euros +(?!30\n| )")]
+    [InlineData(Sale, "pending.Count / 2 + 1", "pending.Count", "100% fail")]
     public Task Cap(string cells, string find, string replace, string result) =>
         AssertEditShowsAsync("02-cap", cells, find, replace, result);
 
@@ -63,7 +60,7 @@ public sealed class FoundationRuleTests : IAsyncLifetime
     {
         await RunEditedAsync("02-cap", Atms, "string.CompareOrdinal(Value, other.Value)", "0");
 
-        Assert.Contains("20 or 30", await _session.RunAsync("""WithdrawTwice(Withdraw, "Tokyo", bobDelayMs: 0)"""));
+        Assert.Contains("20 or 30", await RunEditedAsync("02-cap", "money-table", "after: 1.", "after: 0."));
     }
 
     [Theory]
