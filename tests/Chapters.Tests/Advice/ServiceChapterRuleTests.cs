@@ -52,9 +52,9 @@ public sealed class ServiceChapterRuleTests(
         AssertChangesAsync(observability, "14-observability.ipynb", cells, rule, broken, result);
 
     [Theory]
-    [InlineData("coalescing stampede-bars", "load is null || load.IsCompleted", "true", "and 4 with it")]
+    [InlineData("coalescing stampede-bars", "load is null || load.IsCompleted", "true", "With coalescing (queries: 5)")]
     [InlineData("coalescing stampede-bars", "LoadAndFillAsync(app);", "LoadAndFillAsync(app).WaitAsync(token);",
-        "canceled too")]
+        "waits, canceled")]
     [InlineData("versioned-key any-timing", "cache.Set(key", "cache.Set(Key", "14 times with the versioned key")]
     [InlineData("versioned-key any-timing", "await app.Call(\"Database\", new SetPrice(euros));",
         "_ = app.Call(\"Database\", new SetPrice(euros));", "18 times with the versioned key")]
