@@ -1,6 +1,5 @@
 using Microsoft.CodeAnalysis;
 using Microsoft.CodeAnalysis.CSharp.Syntax;
-using Microsoft.CodeAnalysis.Operations;
 
 namespace Fundamentals.Analyzers;
 
@@ -31,7 +30,7 @@ internal sealed class Surroundings
     {
         switch (node)
         {
-            case ArgumentSyntax when _model.GetOperation(node) is IArgumentOperation { Parameter: { } parameter }:
+            case ArgumentSyntax argument when ParameterOf(argument) is { } parameter:
                 IsSimulated = Hazards.CarriesHazard(parameter.Type) && SimulatedCode.Receives(parameter);
                 AddVariable(parameter);
                 break;
@@ -53,6 +52,18 @@ internal sealed class Surroundings
                 AddConstructors(_model.GetDeclaredSymbol(node) as INamedTypeSymbol);
                 break;
         }
+    }
+
+    // GetOperation would say this too, but the browser engine leaves that part of the compiler out.
+    private IParameterSymbol? ParameterOf(ArgumentSyntax argument)
+    {
+        if (argument.Parent is not ArgumentListSyntax { Parent: { } call } list
+            || _model.GetSymbolInfo(call).Symbol is not IMethodSymbol method)
+            return null;
+        var parameters = (method.GetConstructedReducedFrom() ?? method).Parameters;
+        return argument.NameColon is { } label
+            ? parameters.FirstOrDefault(parameter => parameter.Name == label.Name.Identifier.ValueText)
+            : parameters.ElementAtOrDefault(list.Arguments.IndexOf(argument) + parameters.Length - method.Parameters.Length);
     }
 
     private void VisitFunction(ISymbol? function, SyntaxNode declaration)

@@ -38,12 +38,22 @@
     </type>
   </assembly>
   <assembly fullname="Microsoft.CodeAnalysis.CSharp">
+    <!-- The tree of operations, which only analyzers other than ours ask for. -->
+    <type fullname="Microsoft.CodeAnalysis.CSharp.CSharpSemanticModel">
+      <method signature="Microsoft.CodeAnalysis.IOperation GetOperationCore(Microsoft.CodeAnalysis.SyntaxNode,System.Threading.CancellationToken)" body="remove" />
+    </type>
     <type fullname="Microsoft.CodeAnalysis.CSharp.DocumentationCommentCompiler">
       <method signature="System.Void WriteDocumentationCommentXml(Microsoft.CodeAnalysis.CSharp.CSharpCompilation,System.String,System.IO.Stream,Microsoft.CodeAnalysis.CSharp.BindingDiagnosticBag,System.Threading.CancellationToken,Microsoft.CodeAnalysis.SyntaxTree,System.Nullable`1&lt;Microsoft.CodeAnalysis.Text.TextSpan&gt;)" body="stub" />
       <method signature="System.String GetDocumentationCommentXml(Microsoft.CodeAnalysis.CSharp.Symbol,System.Boolean,System.Threading.CancellationToken)" body="stub" />
     </type>
   </assembly>
   <!-- XML and database tables, as JSON and in a notebook. -->
+  <assembly fullname="System.Data.Common">
+    <resource name="FxResources.System.Data.Common.SR.resources" action="remove" />
+  </assembly>
+  <assembly fullname="System.Private.Xml">
+    <resource name="FxResources.System.Private.Xml.SR.resources" action="remove" />
+  </assembly>
   <assembly fullname="Newtonsoft.Json">
     <type fullname="Newtonsoft.Json.Converters.BinaryConverter">
       <method signature="System.Void WriteJson(Newtonsoft.Json.JsonWriter,System.Object,Newtonsoft.Json.JsonSerializer)" body="stub" />
