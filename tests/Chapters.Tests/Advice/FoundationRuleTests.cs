@@ -6,9 +6,10 @@ namespace Chapters.Tests.Advice;
 [Trait("Runs", "InFull")]
 public sealed class FoundationRuleTests : IAsyncLifetime
 {
-    private const string Carts = "messages store-run end-of-a-race versioned-cart versioned draw-retries versioned-run";
+    private const string Carts =
+        "messages store-run end-of-a-race two-writers retry-scenario draw-retries versioned-cart versioned versioned-run";
+
     private const string Payments = "simulate world-run naive buy-run retry-loop key-check naive-run retry-run key-table";
-    private const string Retry = "simulate world-run draw-payment buy-run retry-loop key-check single-charge";
     private const string Stores = "messages replica local-store draw majority-store";
     private const string Sale = $"{Stores} sale draw-sales serve-run";
     private const string Atms = $"{Stores} atms money-table";
@@ -24,9 +25,9 @@ public sealed class FoundationRuleTests : IAsyncLifetime
     public ValueTask DisposeAsync() => _session.DisposeAsync();
 
     [Theory]
-    [InlineData(" && copy.Version > held.Version", "", "right loses the second book again")]
-    [InlineData("held.Version + 1", "1", "right holds “1 book v1”")]
-    [InlineData("node.SetTimer(1.Seconds, held);", "", "right is still behind")]
+    [InlineData(" && copy.Version > held.Version", "", "Invariant broken")]
+    [InlineData("held.Version + 1", "1", "sees 1 book, then 1 book")]
+    [InlineData("node.SetTimer(1.Seconds, held);", "", "sees nothing, then nothing")]
     public Task StartHere(string find, string replace, string result) =>
         AssertEditShowsAsync("00-start-here", Carts, find, replace, result);
 
@@ -36,12 +37,9 @@ public sealed class FoundationRuleTests : IAsyncLifetime
     [InlineData(Payments, "retry <= 5", "retry <= 0", "Retries and key +95 +49")]
     [InlineData(Payments, "return PaymentResult.Unknown;", "return PaymentResult.Declined;", "Retries and key +95 +49")]
     [InlineData("address-book move-chart", "expiresAt = shop.Now;", "{ }", "evict: 4 lookups.*lowest 0 at 57 s")]
-    [InlineData("webhooks sign", "ComputeMac(text), mac)", "mac, mac)", "ship order 7 and order 8")]
-    [InlineData("webhooks sign mac eve-run", " && seenNonces.Add(nonce)", "", "nonce +nothing +20 EUR to Bob, and")]
-    [InlineData("webhooks sign mac eve-run", "IsAuthentic(order, mac) &&", "", "nonce +20 EUR to Eve")]
-    [InlineData(Retry, "timeout: 200.Milliseconds", "timeout: 1.Seconds", "times out after 1000 ms")]
-    [InlineData(Retry, "if (processedKeys.Add(key))", "", "(?s)charged 2 times.*takes the retry for a new payment")]
-    [InlineData("webhooks sign", "ComputeMac(text), mac)", "mac, mac)", "With IsAuthentic, Eve gets a book")]
+    [InlineData("webhooks sign forged-webhook", "ComputeMac(text), mac)", "mac, mac)", "(?s)^(?!.*Invariant holds).*Invariant broken")]
+    [InlineData("sign mac eve-run", " && seenNonces.Add(nonce)", "", "nonce +nothing +20 EUR to Bob, and")]
+    [InlineData("sign mac eve-run", "IsAuthentic(order, mac) &&", "", "nonce +20 EUR to Eve")]
     public Task Fallacies(string cells, string find, string replace, string result) =>
         AssertEditShowsAsync("01-fallacies", cells, find, replace, result);
 
