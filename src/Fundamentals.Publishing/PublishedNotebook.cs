@@ -72,7 +72,7 @@ internal sealed class PublishedNotebook(NotebookDocument before, NotebookDocumen
     private async Task<MimeBundle> WithPictureAsync(MimeBundle bundle, CancellationToken cancellationToken)
     {
         if (!bundle.Data.TryGetValue(MimeBundle.Plotly, out var figure))
-            return bundle;
+            return SavedDiagram.WithoutHtml(bundle);
         Pictures++;
         var hash = FigurePicture.HashOf(figure);
         if (!_earlier.TryGetValue(hash, out var picture))

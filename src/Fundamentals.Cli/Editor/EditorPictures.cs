@@ -1,5 +1,6 @@
 using System.Text;
 using System.Text.Json.Nodes;
+using Fundamentals.Cli.Verifying;
 using Fundamentals.Notebooks.Display;
 
 namespace Fundamentals.Cli.Editor;
@@ -14,8 +15,8 @@ internal static class EditorPictures
 
     public static CellOutput AddForm(CellOutput output) => output switch
     {
-        DisplayOutput display => display with { Data = AddForm(display.Data) },
-        ResultOutput result => result with { Data = AddForm(result.Data) },
+        DisplayOutput display => display with { Data = AddForm(SavedDiagram.WithHtml(display.Data)) },
+        ResultOutput result => result with { Data = AddForm(SavedDiagram.WithHtml(result.Data)) },
         _ => output,
     };
 

@@ -47,6 +47,9 @@ internal static class OutputComparison
 
     private static string? OfBundles(MimeBundle committed, MimeBundle now, Extent extent)
     {
+        // Earlier releases and editors save a diagram's HTML too.
+        if (!committed.Data.ContainsKey(MimeBundle.Html))
+            now = SavedDiagram.WithoutHtml(now);
         var expected = now.Data.ContainsKey(MimeBundle.Plotly) ? now.Data.Remove(MimeBundle.Html).SetItem(MimeBundle.Png, "") : now.Data;
         if (expected.Keys.Except(committed.Data.Keys).FirstOrDefault() is { } missing)
             return $" has no {missing}{(missing == MimeBundle.Png ? ", the picture of its figure" : "")}.";
