@@ -64,8 +64,8 @@ public sealed class WorkspaceTests
 
         Assert.Equal([3, 18, 4, 9, 13, 2], course.Outline.Select(group => group.Children.Count));
         Assert.Equal(
-            ["00", "01", "12", "08", "13", "15", "16", "14"],
-            course.Outline[0].Children[0].Children.Take(8).Select(stop => stop.Title[..2]));
+            RecommendedRouteTests.Stops.SkipLast(1).Append("shop/README.md"),
+            course.Outline[0].Children[0].Children.Select(stop => stop.Path));
         Assert.All(entries.Select(entry => entry.Path).OfType<string>(), path => Assert.Contains(path, Files.Keys));
         Assert.Equal(entries.Select(entry => entry.Exercise).OfType<string>().Distinct().Count(), course.Help.Count);
 

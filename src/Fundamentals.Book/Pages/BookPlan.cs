@@ -17,6 +17,9 @@ internal enum PageRole
 
     /// <summary>A lab, shown with its saved outputs and never run.</summary>
     Lab,
+
+    /// <summary>A template for the reader's own simulation. Its page starts from its saved outputs.</summary>
+    Extra,
 }
 
 /// <summary>A notebook and the page it becomes.</summary>
@@ -30,6 +33,9 @@ internal sealed record PlannedPage(string Notebook, string File, PageRole Role, 
 
     /// <summary>Gets the headings below its title, as plain text.</summary>
     public IReadOnlyList<string> Sections { get; init; } = [];
+
+    /// <summary>Gets the links that make up the recommended route, if this is the chapter that lists it.</summary>
+    public IReadOnlyList<string> Route { get; init; } = [];
 
     /// <summary>Gets its questions, takeaways and code review checks.</summary>
     public ChapterRecap Recap { get; init; } = ChapterRecap.None;
@@ -100,6 +106,9 @@ internal sealed record BookPlan(string OutputFolder, string? RepositoryRoot, Imm
 
     /// <summary>Gets the labs in reading order.</summary>
     public ImmutableArray<PlannedPage> Labs => [.. Pages.Where(page => page.Role == PageRole.Lab)];
+
+    /// <summary>Gets the extra notebooks in reading order.</summary>
+    public ImmutableArray<PlannedPage> Extras => [.. Pages.Where(page => page.Role == PageRole.Extra)];
 
     /// <summary>Finds the page of a notebook, or null.</summary>
     /// <param name="notebook">The notebook's full path.</param>

@@ -43,8 +43,8 @@ internal sealed class BookWriter(BookPlan plan, RenderCache cache) : IDisposable
     /// <returns>What is wrong with the notebook's texts, as <see cref="RenderedPage.Problems"/> has it.</returns>
     public async Task<IReadOnlyList<string>> WriteAsync(PlannedPage page, NotebookRun run)
     {
-        var chapter = page.Role == PageRole.Lab
-            ? new ChapterPage(plan with { Engine = null }, page, run with { Document = LabNote.AddTo(run.Document) })
+        var chapter = SavedRunNote.AddTo(run.Document, page) is { } saved
+            ? new ChapterPage(plan with { Engine = null }, page, run with { Document = saved })
             : new ChapterPage(plan, page, run);
         var rendered = await chapter.RenderAsync(_highlighter, cache);
         // Readers are waiting for the chapters, and source files are slow to highlight.

@@ -12,6 +12,7 @@ internal sealed class FrontPageLinks(BookPlan plan, IReadOnlyDictionary<PlannedP
         + Section("Practice", "Use what you've learned on a real ASP.NET Core service, on your own machine.", Shop())
         + Section(
             "Labs", "The same failures on real servers. Read a saved run here, or run a lab on your machine.", Labs())
+        + Section("Experiments", "Use the simulator to answer a question of your own.", Extras())
         + Section("Reference", introduction: null, References())
         + (ReviewPage.IsIn(plan) ? ReviewPage.RenderData(plan) : string.Empty);
 
@@ -44,6 +45,9 @@ internal sealed class FrontPageLinks(BookPlan plan, IReadOnlyDictionary<PlannedP
 
     private IEnumerable<string> Labs() =>
         plan.Labs.Select(lab => Item(lab.File, lab.Title, IndexPage.Times(summaries[lab])));
+
+    private IEnumerable<string> Extras() =>
+        plan.Extras.Select(extra => Item(extra.File, extra.Title, IndexPage.Times(summaries[extra])));
 
     private IEnumerable<string> References()
     {

@@ -1,5 +1,6 @@
 using Fundamentals.Notebooks.Documents;
 using Markdig.Syntax;
+using Markdig.Syntax.Inlines;
 
 namespace Fundamentals.Book.Pages;
 
@@ -60,6 +61,21 @@ internal static class FrontPageRoutes
             yield return (MarkdownHtml.PlainText(heading.Inline), chapter[(heading.Span.End + 1)..end].Trim());
         }
     }
+
+    /// <summary>Lists the links of a chapter's first route, up to the shop. Other chapters have none.</summary>
+    public static IReadOnlyList<string> RecommendedIn(NotebookDocument chapter)
+    {
+        var cells = chapter.Cells.Where(cell => cell.Kind == CellKind.Markdown);
+        var text = string.Join("\n\n", cells.Select(cell => cell.Source));
+        if (!text.Contains(Heading, StringComparison.Ordinal))
+            return [];
+        var links = RoutesIn(text).Take(1).SelectMany(route => MarkdownHtml.Parse(route.Text).Descendants<LinkInline>())
+            .Select(link => link.Url ?? string.Empty).ToList();
+        return links[..(links.FindIndex(IsShop) + 1)];
+    }
+
+    /// <summary>Says whether a link leads to the shop, in a checkout or in a workspace.</summary>
+    public static bool IsShop(string link) => link.EndsWith("shop/README.md", StringComparison.OrdinalIgnoreCase);
 
     private static string FirstSentence(string markdown)
     {

@@ -13,9 +13,16 @@ internal sealed class PageNavigation(BookPlan plan)
         var (before, after) = Neighbours(page);
         var links = new StringBuilder();
         var back = page.IsRelease ? "Current" : page.Role == PageRole.Solution ? "Back to the" : "Previous";
-        if (before is not null)
+        if (OnRoute(page, -1) is { } previous && previous != before)
+            links.Append(Link(page, previous, "previous", "Previous on the recommended route"));
+        else if (before is not null)
             links.Append(Link(page, before, "previous", $"{back} {NounFor(before)}"));
-        if (after is not null)
+        var next = OnRoute(page, 1) ?? after;
+        if (next != after)
+            links.Append(Link(page, next!, "next", "Next on the recommended route"));
+        if (after is not null && next != after)
+            links.Append(Link(page, after, "other", "Next in the full course"));
+        else if (after is not null)
             links.Append(Link(page, after, "next", $"Next {NounFor(after)}"));
         if (page.Role != PageRole.Solution && plan.Counterpart(page) is { } solution)
             links.Append(Link(page, solution, "other", "Solutions"));
@@ -32,7 +39,10 @@ internal sealed class PageNavigation(BookPlan plan)
     /// <param name="file">The page's path within the book.</param>
     public string RenderShort(string file)
     {
-        var (before, after) = plan.Pages.FirstOrDefault(page => page.File == file) is { } page ? Neighbours(page) : (null, null);
+        if (plan.Pages.FirstOrDefault(each => each.File == file) is not { } page)
+            return string.Empty;
+        var (before, after) = Neighbours(page);
+        (before, after) = (OnRoute(page, -1) ?? before, OnRoute(page, 1) ?? after);
         if (before is null && after is null)
             return string.Empty;
         return $"""
@@ -50,6 +60,7 @@ internal sealed class PageNavigation(BookPlan plan)
     private static string NounFor(PlannedPage page) => page.Role switch
     {
         PageRole.Lab => "lab",
+        PageRole.Extra => "experiment",
         PageRole.Challenge => "challenge",
         _ => "chapter",
     };
@@ -60,9 +71,28 @@ internal sealed class PageNavigation(BookPlan plan)
             return (plan.PageOf(page.Notebook), null);
         if (page.Role == PageRole.Solution)
             return (plan.Counterpart(page), null);
-        var pages = page.Role == PageRole.Lab ? plan.Labs : plan.Chapters.AddRange(plan.Challenges);
+        var pages = page.Role switch
+        {
+            PageRole.Lab => plan.Labs,
+            PageRole.Extra => plan.Extras,
+            _ => plan.Chapters.AddRange(plan.Challenges),
+        };
         var at = pages.IndexOf(page);
         return (at > 0 ? pages[at - 1] : null, at + 1 < pages.Length ? pages[at + 1] : null);
+    }
+
+    // Null if the page isn't on the recommended route, or if this book doesn't have its neighbor there.
+    private PlannedPage? OnRoute(PlannedPage page, int direction)
+    {
+        var route = plan.Chapters.SelectMany(chapter => chapter.Route).ToList();
+        var at = page is { Role: PageRole.Chapter, IsRelease: false } ? route.IndexOf(LinkTo(page)) : -1;
+        if (at < 0 || route.ElementAtOrDefault(at + direction) is not { } link)
+            return null;
+        return FrontPageRoutes.IsShop(link) && plan.Shop is { } shop
+            ? new PlannedPage(shop.Source, shop.File, PageRole.Extra, "Fix the shop")
+            : plan.Chapters.FirstOrDefault(chapter => LinkTo(chapter) == link);
+
+        static string LinkTo(PlannedPage chapter) => Path.GetFileName(chapter.Notebook);
     }
 
     private string Link(PlannedPage from, PlannedPage to, string kind, string label) =>

@@ -32,7 +32,7 @@ internal static class BookPlanner
     /// </summary>
     /// <param name="selection">The notebooks to run.</param>
     /// <param name="outputFolder">The book's folder.</param>
-    /// <param name="isWholeBook">Whether this run also writes the labs and the API reference.</param>
+    /// <param name="isWholeBook">Whether this run also writes the labs, the extras and the API reference.</param>
     /// <exception cref="UserException">Two notebooks would become the same page.</exception>
     public static BookPlan Plan(NotebookSelection selection, string outputFolder, bool isWholeBook)
     {
@@ -43,7 +43,7 @@ internal static class BookPlanner
                 pages.Add(page);
         }
 
-        pages.AddRange(LabsOf(selection).Where(lab => IsIncluded(lab.File)));
+        pages.AddRange(SavedPagesOf(selection).Where(page => IsIncluded(page.File)));
         RequireDistinct(pages);
         var ordered = pages.OrderBy(page => page.Role).ThenBy(page => page.File, StringComparer.Ordinal);
         var root = selection.Repository?.Root;
@@ -56,13 +56,15 @@ internal static class BookPlanner
         bool IsIncluded(string file) => isWholeBook || OwnFile.IsOurs(Path.Combine(outputFolder, file));
     }
 
-    // A lab that the user named is run and becomes an ordinary page, like any other notebook.
-    private static IEnumerable<PlannedPage> LabsOf(NotebookSelection selection)
+    // A lab or an extra that the user named is run and becomes an ordinary page, like any other notebook.
+    private static IEnumerable<PlannedPage> SavedPagesOf(NotebookSelection selection)
     {
-        var paths = selection.Repository is { } repository ? NotebookSelection.NotebooksIn(repository.Labs) : [];
+        var paths = selection.Repository?.SavedFolders.SelectMany(NotebookSelection.NotebooksIn) ?? [];
         return paths.Except(selection.Documents.Select(document => document.Path), StringComparer.Ordinal)
             .Select(TryLoad).OfType<NotebookDocument>()
-            .Select(lab => PageIn("labs/", PageRole.Lab, lab));
+            .Select(notebook => Path.GetDirectoryName(notebook.Path) == selection.Repository!.Labs
+                ? PageIn("labs/", PageRole.Lab, notebook)
+                : PageIn("extras/", PageRole.Extra, notebook));
     }
 
     private static IEnumerable<string> EarlierNotebooks(NotebookSelection selection) => selection.Repository is { } repository
@@ -101,6 +103,7 @@ internal static class BookPlanner
         return new PlannedPage(document.Path, file, role, ChapterSummary.Of(document).Title)
         {
             Sections = ChapterSummary.SectionsOf(document),
+            Route = FrontPageRoutes.RecommendedIn(document),
             Recap = role == PageRole.Chapter ? ChapterRecap.Of(document) : ChapterRecap.None,
         };
     }

@@ -78,7 +78,7 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         });
         cancellationToken.ThrowIfCancellationRequested();
         if (isWholeBook)
-            await WriteLabsAndApiAsync(selection.Repository!, plan, writer, cancellationToken);
+            await WriteSavedPagesAndApiAsync(selection.Repository!, plan, writer, cancellationToken);
         await writer.WriteDocumentsAsync();
         await writer.WriteReleasesAsync();
         writer.WritePlayground();
@@ -98,17 +98,18 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         return _failures.Count == 0 ? ExitCodes.Success : ExitCodes.CellFailed;
     }
 
-    // Labs need real servers, so the book shows their saved outputs even when it runs the chapters.
-    private async Task WriteLabsAndApiAsync(
+    // Labs need real servers and an extra needs NuGet, so these show their saved outputs even when the chapters run.
+    private async Task WriteSavedPagesAndApiAsync(
         Repository repository, BookPlan plan, BookWriter writer, CancellationToken cancellationToken)
     {
-        foreach (var unread in NotebookSelection.NotebooksIn(repository.Labs).Where(path => plan.PageOf(path) is null))
+        var notebooks = repository.SavedFolders.SelectMany(NotebookSelection.NotebooksIn);
+        foreach (var unread in notebooks.Where(path => plan.PageOf(path) is null))
             Warn(DisplayPath.Of(unread, folder), ["isn't a readable notebook, so it has no page. Run it for details"]);
-        foreach (var lab in plan.Labs)
+        foreach (var page in plan.Labs.Concat(plan.Extras))
         {
             var problems =
-                await writer.WriteAsync(lab, new NotebookRun(NotebookDocument.Load(lab.Notebook), Failure: null));
-            Warn(DisplayPath.Of(lab.Notebook, folder), problems);
+                await writer.WriteAsync(page, new NotebookRun(NotebookDocument.Load(page.Notebook), Failure: null));
+            Warn(DisplayPath.Of(page.Notebook, folder), problems);
             cancellationToken.ThrowIfCancellationRequested();
         }
 

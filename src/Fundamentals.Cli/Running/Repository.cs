@@ -44,6 +44,9 @@ internal sealed record Repository(string Root)
     /// <summary>Gets the folder of the labs.</summary>
     public string Labs => Path.Combine(Notebooks, "labs");
 
+    /// <summary>Gets the folders whose notebooks go into the book with their saved outputs.</summary>
+    public IReadOnlyList<string> SavedFolders => [Labs, Path.Combine(Notebooks, "extras")];
+
     /// <summary>Gets the project of the kernel program.</summary>
     public string KernelProject => ProjectFile("Fundamentals.Kernel");
 

@@ -32,7 +32,7 @@ internal sealed class BookCache
         var artifacts = Path.Combine(checkout.Root, "artifacts");
         var files = Fingerprint.FilesIn(checkout.Root, IsGenerated)
             // A folder of notebooks may be a link.
-            .Union(checkout.LiveFolders.Append(checkout.Labs).SelectMany(NotebookSelection.NotebooksIn))
+            .Union(checkout.LiveFolders.Concat(checkout.SavedFolders).SelectMany(NotebookSelection.NotebooksIn))
             .ToList();
         var programs = Libraries.Select(checkout.BuildFolder).Append(AppContext.BaseDirectory);
         _code = Fingerprint.Of(

@@ -22,8 +22,8 @@ public sealed partial class BookTests(WrittenBook book) : IDisposable
         Assert.EndsWith($"Open: {Path.Combine(book.Folder, "index.html")}", output.TrimEnd(), StringComparison.Ordinal);
         Assert.Empty(error);
         var pages = await book.PagesAsync();
-        var labs = Directory.GetFiles(Book.PathOf("labs"), "*.ipynb").Select(lab => $"labs/{Path.GetFileName(lab)}");
-        var expected = Book.Notebooks.Select(row => row.Data).Concat(labs)
+        var expected = Book.Notebooks.Concat(Book.Labs).Select(row => row.Data)
+            .Concat(["extras/plot-your-own-experiment.ipynb", "extras/rebuild-an-outage.ipynb"])
             .Select(name => Path.ChangeExtension(name, ".html"));
         Assert.Equal(
             expected.Concat(["index.html", "review.html", "takeaways.html"]).Order(StringComparer.Ordinal),

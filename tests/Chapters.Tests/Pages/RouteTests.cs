@@ -15,12 +15,25 @@ public sealed partial class RouteTests(WrittenBook book)
 
         Assert.Equal(3, routes.Length);
         Assert.All(routes.SelectMany(LinksIn), link => Assert.True(File.Exists(Path.Combine(book.Folder, link.Page)), link.Page));
+        Assert.Equal(
+            RecommendedRouteTests.Stops.SkipLast(1).Select(stop => Path.ChangeExtension(stop, "html")),
+            LinksIn(routes[0]).SkipLast(1).Select(link => link.Page));
         // The route by symptom links to sections, and the other two to whole chapters.
         var sections = LinksIn(routes[2]).Where(link => char.IsAsciiDigit(link.Page[0])).ToList();
         Assert.NotEmpty(sections);
         Assert.Empty(sections
             .Where(link => link.Anchor is "" || !Read(link.Page).Contains($" id=\"{link.Anchor}\"", StringComparison.Ordinal))
             .Select(link => $"{link.Page} has no heading '{link.Text}'"));
+    }
+
+    [Fact]
+    public async Task Extra_OpenedFromTheFrontPage_ShowsItsSavedDiagram()
+    {
+        var open = await book.OpenAsync("index.html");
+
+        await open.Page.GetByRole(AriaRole.Link, new() { Name = "Rebuild an outage" }).ClickAsync();
+
+        await Assertions.Expect(open.Page.Locator(".outputs img").First).ToBeAttachedAsync();
     }
 
     [Theory]

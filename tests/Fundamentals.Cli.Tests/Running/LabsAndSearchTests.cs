@@ -38,6 +38,22 @@ public sealed class LabsAndSearchTests : IDisposable
         Assert.False(Directory.Exists(_folder["book/api"]));
     }
 
+    [Theory]
+    [InlineData("40 + 2", true)]
+    [InlineData("#r \"nuget: Plotly.NET\"", false)]
+    public async Task Run_WholeLiveBook_ListsAnExtra_WhichIsLiveUnlessItNeedsAPackage(string code, bool isLive)
+    {
+        _folder.Write("engine/worker.js", "");
+        _folder.Write("notebooks/extras/e.ipynb", NotebookText.Of(NotebookText.Markdown("# E"), NotebookText.Code(code)));
+
+        await CliInProcess.RunAsync(_folder.Path, "run", "--live", "engine");
+
+        var page = _folder.Read("book/extras/e.html");
+        Assert.Contains("<a href=\"extras/e.html\">E</a>", _folder.Read("book/index.html"));
+        Assert.Equal(isLive, page.Contains(" data-live", StringComparison.Ordinal));
+        Assert.Equal(!isLive, page.Contains("open <code>extras/e.ipynb</code>", StringComparison.Ordinal));
+    }
+
     [Fact]
     public async Task Run_NamedLab_RunsItAsAnOrdinaryPage()
     {
