@@ -1,6 +1,7 @@
 // Scales diagrams and charts to the room that they have, and steps through those that tell a story.
 import { element, required } from "../dom";
 import type { StepperControls } from "../page/stepper/main";
+import type { ControlPanel } from "../shared/controls/panel";
 import type { DiagramView } from "../shared/diagram/main";
 import type { Drawing, Step } from "../shared/diagram/markers";
 import type { Beats } from "./blocks";
@@ -52,9 +53,10 @@ function slide(slider: HTMLInputElement, index: number): void {
   slider.dispatchEvent(new Event("input"));
 }
 
-/** Shows the whole picture again. */
-export function resetFigure(figure: HTMLElement): void {
+/** Shows the whole picture again. A prediction's answer is about a control's start, so the control goes back there. */
+export function resetFigure(figure: HTMLElement, isExplained: boolean): void {
   if (!isControl(figure)) showMoment(figure, undefined);
+  else if (isExplained) (figure as ControlPanel).reset();
 }
 
 function showMoment(figure: HTMLElement, moment: Step | undefined): void {
@@ -75,7 +77,10 @@ export function sizeFigure(figure: HTMLElement, room: Size, { mayScroll = false,
   const moment = currentMoments.get(figure);
   if (drawing && moment) return zoomIn(figure, room, drawing, moment);
   if (!drawing && !figure.matches(".chart")) return 1;
-  const size = drawing ?? { width: CHART_WIDTH, height: required(figure, ".plot").offsetHeight };
+  // A playback has its player under the drawing.
+  const size = drawing?.playback
+    ? { width: drawing.width, height: viewOf(figure)!.offsetHeight }
+    : drawing ?? { width: CHART_WIDTH, height: required(figure, ".plot").offsetHeight };
   const fitted = Math.min(scaleToFit(size, room), maxScale);
   const scale = mayScroll && fitted < MIN_SCALE ? Math.min(room.width / size.width, MOMENT_SCALE) : fitted;
   setLengths(figure, scale, { width: size.width * scale, height: size.height * scale, left: 0, top: 0 });

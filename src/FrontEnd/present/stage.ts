@@ -67,8 +67,8 @@ export class Stage {
       .filter((child) => !shown.has(child) && !around.has(child) && !child.matches("thead")));
     this.#mark("offstage", hidden);
     const figure = this.#figure;
-    if (figure) resetFigure(figure);
     const isExplained = figure !== undefined && blocks.at(-1)!.kind !== "figure";
+    if (figure) resetFigure(figure, isExplained);
     this.#mark("explained", new Set(isExplained ? [figure] : []));
     this.#useOneColumn();
     this.article.classList.toggle("with-control", figure !== undefined && isControl(figure) && !isExplained);

@@ -12,13 +12,15 @@ namespace Chapters.Tests.Pages;
 public sealed class ControlPanelTests(SampleBook book)
 {
     // Every move gives a new copy of the picture.
-    private const string ConnectHost = """
+    internal const string ConnectHost = """
         () => customElements.get("control-panel").connect({
           canMove: () => true,
           adopt: async () => {},
           async move(panel, read) {
             const [fresh, state] = [panel.cloneNode(true), JSON.parse(panel.dataset.state)];
-            state.inputs[0].value = state.inputs[0].options.indexOf(read().Load);
+            const [input] = state.inputs;
+            input.value = read().Load ? input.options.indexOf(read().Load) : input.start;
+            fresh.querySelector("img").alt = `Load ${input.options[input.value]}`;
             fresh.dataset.state = JSON.stringify(state);
             return fresh;
           },

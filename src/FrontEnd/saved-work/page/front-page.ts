@@ -3,6 +3,7 @@ import { type Content, element, required } from "../../dom";
 import { addFinishedEarlier, isFinished, keepCurrent, today } from "../../review/chapters";
 import { dueCount, reviewLink } from "../../review/notice";
 import { pageOf } from "../data/migration";
+import { nextPage } from "../data/next-page";
 import type { Bookmark, Store } from "../data/store";
 import { readReviewData, renderIfChanged } from "../ui";
 
@@ -52,8 +53,10 @@ function meter(exercises: readonly string[], solved: readonly string[], label: s
 /** Links to the next unfinished chapter, if the reader left off at the end of a finished one. */
 function nextLink(chapters: readonly Chapter[], finished: readonly string[], bookmark?: Bookmark): Content[] | undefined {
   if (!bookmark || !finished.includes(bookmark.page) || !END_OF_CORE_PATH.includes(bookmark.anchor)) return undefined;
-  const later = chapters.slice(chapters.findIndex(({ page }) => page === bookmark.page) + 1);
-  const link = later.find(({ page }) => !finished.includes(page))?.link;
+  const route = [...document.querySelectorAll<HTMLAnchorElement>(".routes > :first-child a")]
+    .map((link) => ({ page: chapters.find((chapter) => chapter.link.href === link.href)?.page ?? link.href, link }));
+  const next = nextPage(bookmark.page, finished, route.map(({ page }) => page), chapters.map(({ page }) => page));
+  const link = [...chapters, ...route].find(({ page }) => page === next)?.link;
   return link && [element("a", { className: "continue", href: link.href }, `Next: ${link.textContent}`)];
 }
 

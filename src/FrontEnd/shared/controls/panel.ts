@@ -34,7 +34,7 @@ export class ControlPanel extends HTMLElement {
   readonly #goal = element("p", { className: "goal" });
   readonly #verdict = element("span", { className: "verdict" });
   readonly #announcement = element("p", { className: "announcement", role: "status" });
-  readonly #reset = button("Reset", () => void this.#moves!.reset(), { ariaLabel: "Reset the controls" });
+  readonly #reset = button("Reset", () => this.reset(), { ariaLabel: "Reset the controls" });
   readonly #stop = button("Stop", () => ControlPanel.#host!.stop(this));
   readonly #static = element("p", { className: "static" }, STATIC);
   readonly #notice = element("p", { className: "notice", role: "status" });
@@ -82,6 +82,11 @@ export class ControlPanel extends HTMLElement {
     void this.#show(fresh, true);
     void this.#moves.restart(state);
     return true;
+  }
+
+  /** Moves the inputs back to their starts, and shows that result. */
+  reset(): void {
+    void this.#moves?.reset();
   }
 
   /** Empties the outcome map. Call it when the code behind the panel has been edited. */

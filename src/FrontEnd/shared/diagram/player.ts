@@ -25,7 +25,7 @@ export class Player {
     });
     // A page sees these keys as coming from the whole diagram, not from a slider, and might turn to another slide.
     this.#scrubber.addEventListener("keydown", (event) => {
-      if (/^(Arrow|Page|Home|End)/.test(event.key)) event.stopPropagation();
+      if (/^(Arrow|Home|End)/.test(event.key)) event.stopPropagation();
     });
     this.#describe(position);
   }

@@ -46,10 +46,11 @@ public sealed class PresenterTests(SampleBook book)
         await open.EditCellAsync("exercise", "MySolution()");
 
         // The page saves its bookmark a moment after scrolling, or when it's left.
-        await page.EvaluateAsync($"addEventListener('pagehide', () => {{ window.name = {Storage}; }})");
+        await page.EvaluateAsync($"addEventListener('pagehide', () => {{ sessionStorage.before = {Storage}; }})");
         await page.GetByRole(AriaRole.Link, new() { Name = "Present" }).ClickAsync();
         await open.AtAsync("1.0");
-        var before = await page.EvaluateAsync<string>("window.name");
+        await open.UntilAsync("() => 'before' in sessionStorage");
+        var before = await page.EvaluateAsync<string>("sessionStorage.before");
         Assert.Contains("MySolution", before);
         Assert.DoesNotContain("False", await open.PressAsync("ArrowRight", "2.0"));
         await open.EditCellAsync("enough", "replicas > 2");
@@ -202,13 +203,30 @@ public sealed class PresenterTests(SampleBook book)
         await slider.FocusAsync();
         await open.PressAsync("Escape", "3.0");
         await Expect(open.Page.Locator("article")).ToBeFocusedAsync();
-        await slider.FocusAsync();
+        await open.Page.EvaluateAsync(ControlPanelTests.ConnectHost);
+        await slider.PressAsync("End");
+        await Expect(panel.GetByAltText("Load 3")).ToBeVisibleAsync();
         Assert.Contains("The answer: no", await open.PressAsync("PageDown", "3.1"));
+        await Expect(panel.GetByAltText("Load 2")).ToBeVisibleAsync();
         await Expect(slider).ToBeHiddenAsync();
         await Expect(panel.Locator(".diagram")).ToBeVisibleAsync();
         await open.PressAsync("PageUp", "3.0");
         await Expect(slider).ToHaveValueAsync("1");
         Assert.Empty(open.Problems);
+    }
+
+    [Fact]
+    public async Task Playback_OnStage_ShowsItsPlayerWhichLeavesPageDownToTheDeck()
+    {
+        const string Frames = "<metadata data-markers='1'><frame says='0 s'/><frame says='1 s'/></metadata>";
+        var svg = Picture.Replace("</svg>", $"{Frames}<g class='motion'/></svg>", StringComparison.Ordinal);
+        var chapter = Of(Markdown("# Load\n\nA sample."), Cell("queue", "Draw(run)", Output("image/svg+xml", svg)));
+        var open = await book.OpenAsync($"{await book.PublishAsync("playback", chapter)}?present=2");
+        await open.AtAsync("2.0");
+
+        await Expect(open.Page.Locator("diagram-view .caption")).ToBeInViewportAsync(new() { Ratio = 0.99f });
+        await open.Page.GetByRole(AriaRole.Slider).FocusAsync();
+        await open.PressAsync("PageDown", "3.0");
     }
 
     private static string Chapter()
