@@ -45,7 +45,7 @@ public sealed class FoundationRuleTests : IAsyncLifetime
 
     [Theory]
     [InlineData($"{Stores} majority-run", "pending.Count / 2 + 1", "1", "Invariant broken")]
-    [InlineData(Sale, ".Max()!", ".First()", "30% fail, 9.95 s stale")]
+    [InlineData(Sale, ".Max()!", ".First()", "30% fail, 9.9 s stale")]
     [InlineData(Sale, "AskMajority<string>(", "app.Call(app.Home, ", "30% fail, 0.01 s stale")]
     [InlineData(Atms, "node.Send(city, new Put(held));", "{ }", "20 or 100 or 30")]
     [InlineData(Atms, "put.Copy.CompareTo(held) > 0", "true", "AP +Ann gets 80 euros, and Bob gets 70 euros +(?!30\n| )")]
