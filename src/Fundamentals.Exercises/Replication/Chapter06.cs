@@ -1,3 +1,5 @@
+using Fundamentals.Simulator;
+
 namespace Fundamentals.Exercises;
 
 /// <summary>The exercises of chapter 06, replication and quorums.</summary>
@@ -23,8 +25,14 @@ public static partial class Chapter06
     /// </summary>
     public static Exercise<Func<Func<int, int, ulong>, Func<int, int, ulong>, int, IEnumerable<int>>> MerkleDiff { get; } = Exercises.FindTheDifference.Make();
 
+    /// <summary>
+    /// Gets exercise 6.4. <c>AddFaults(sim)</c> schedules faults that lose a confirmed order, in a shop whose primary
+    /// confirms alone if no follower responds and it still holds its lease.
+    /// </summary>
+    public static Exercise<Action<Simulation>> BreakFailover { get; } = Exercises.BreakFailover.Make();
+
     /// <summary>Gets all exercises, in order.</summary>
-    public static IReadOnlyList<Exercise> All { get; } = [FailoverQuorum, Fencing, MerkleDiff];
+    public static IReadOnlyList<Exercise> All { get; } = [FailoverQuorum, Fencing, MerkleDiff, BreakFailover];
 
     /// <summary>Gets which of them are solved, according to the progress file in the current folder.</summary>
     public static ChapterProgress Progress => ChapterProgress.Of("Chapter 06, replication", All, ProgressFile.Here);

@@ -27,20 +27,18 @@ public static class BrokenRuleTests
 
         // The other cases need the cells that build on the monitor to follow its new declaration.
         private const string Monitors = "monitor careful-monitor count-losses";
-        private const string CarefulLosesAll = "careful monitor: old primary.*100 confirmed, 100 lost";
+        private const string CarefulLosesAll = "careful monitor.*100 lost";
 
         [Theory]
-        [InlineData("replica coast-cut-off", ">= SyncFollowers", ">= 0", "2 followers: old primary.*100 lost")]
-        [InlineData("replica coast-cut-off", "message.Epoch < Epoch", "false", "new primary.*88 confirmed, 88 lost")]
+        [InlineData("replica coast-cut-off", ">= SyncFollowers", ">= 0", "Wait for both.*100 lost")]
+        [InlineData("replica coast-cut-off", "message.Epoch < Epoch", "false", "Asynchronous.*88 lost")]
         [InlineData($"{Monitors} coast-cut-off", "MaxBy", "MinBy", CarefulLosesAll)]
         [InlineData($"careful-monitor {Compare}", ".DistinctBy(response => response.Replica)", "", CarefulLosesAll)]
         [InlineData($"careful-monitor {Compare}", ">= 2", ">= 1", CarefulLosesAll)]
-        [InlineData($"leased-replica {Compare}", "Node.Now < LeaseExpiry", "true", "lease: old primary.*100 lost")]
-        [InlineData($"leased-replica {Compare}", "sentAt + ", "Node.Now + ", "lease: old primary.*10 lost")]
-        [InlineData("leased-replica draw-lease", "Node.Now < LeaseExpiry", "true", "confirms an order without a lease")]
-        [InlineData($"{Monitors} draw-lease", "1200.", "500.", "^West takes over 367 ms before East 1's lease ends")]
-        [InlineData($"{Monitors} draw-failover split-brain", "1200.", "3000.", "(?s)^No confirmed order is lost(?!.*promoted)")]
-        [InlineData("replica draw-failover split-brain", "message.Epoch < Epoch", "false", "(?s)^The logs still differ(?!.*replaces)")]
+        [InlineData($"leased-replica {Compare}", "Node?.Now < LeaseExpiry", "true", "With a lease.*100 lost")]
+        [InlineData($"leased-replica {Compare}", "sentAt + ", "Node.Now + ", "With a lease.*10 lost")]
+        [InlineData($"{Monitors} lease-picture draw-lease", "1200.", "500.", "broken: two replicas hold a lease")]
+        [InlineData($"{Monitors} draw-failover split-brain", "1200.", "3000.", "Invariant holds")]
         [InlineData("fenced pause-length", "save.Token >= HighestToken", "true", "final status is “ship it”")]
         [InlineData("merkle-hash merkle-tree", "\"book\", \"rug\", \"empty\"", "\"empty\", \"rug\", \"lamp\"", "3 and 4 match")]
         public Task Experiment_WithARuleBroken_ShowsIt(string cells, string rule, string broken, string result) =>
@@ -52,16 +50,16 @@ public static class BrokenRuleTests
     {
         private const string Election = "electing-server start-night draw-election first-election";
         private const string Nights = "raft-server count-double-grants random-nights";
-        private const string BadNights = "on +[1-9]";
-        private const string TwoLeaders = "(?s)^Term 1 has 2 leaders: Tokyo and Paris.*Paris becomes a leader too";
+        private const string BadNights = "and [1-9][0-9]* with it";
+        private const string TwoLeaders = "has elected Tokyo and Paris";
 
         [Theory]
         [InlineData(Election, "=> VotedFor is null", "=> true", TwoLeaders)]
-        [InlineData(Election, "Voters.Count >= 2", "Voters.Count >= 1", TwoLeaders)]
-        [InlineData(Election, "Voters.Count >= 2", "Voters.Count >= 3", "^No candidate gets enough votes")]
-        [InlineData("electing-server log-server two-leaders", "message.Term < Term", "false", "800 ms. Tokyo: leader")]
+        [InlineData(Election, "Voters.Count >= Majority", "Voters.Count >= 1", TwoLeaders)]
+        [InlineData(Election, "Voters.Count >= Majority", "Voters.Count >= 3", "has elected nobody")]
+        [InlineData("electing-server log-server two-leaders", "message.Term < Term", "false", "In the end.*Tokyo: leader")]
         [InlineData($"electing-server log-server {Nights}", "(\"follower\", message", "(Role, message", BadNights)]
-        [InlineData($"log-server {Nights}", "copies >= 2", "copies >= 1", BadNights)]
+        [InlineData($"log-server {Nights}", "copies >= Majority", "copies >= 1", BadNights)]
         [InlineData($"log-server {Nights}", "message.LastEntry > LastEntry", "true", BadNights)]
         [InlineData($"log-server {Nights}", "message.LastEntry > LastEntry", "message.Log.Length > Log.Length", BadNights)]
         [InlineData($"log-server {Nights}", "OnCommand(\"no-op\")", "SendHeartbeat()", BadNights)]

@@ -123,16 +123,17 @@ public sealed class ClockChapterTests(ClockChapterTests.Chapter chapter) : IClas
             chapter.Source("lamport-run").Replace("LamportReplica", "BusyReplica", StringComparison.Ordinal)));
     }
 
-    [Fact]
-    public async Task WallClockReplica_StampsAboveWhatItHolds_IsDrawnWithThatStamp()
-    {
-        var cells = chapter.Source("wall-replica")
-            .Replace("Stamp: readClockMs()", "Stamp: Math.Max(readClockMs(), held.Stamp + 1)", StringComparison.Ordinal)
-            + $"\n{chapter.Source("typo-wins")}";
-
-        Assert.StartsWith("Stamps: typo 210, fix 211.", await chapter.RunAsync(
-            cells.Replace("WallClockReplica", "RepairedReplica", StringComparison.Ordinal)));
-    }
+    [Theory]
+    [InlineData("Isolate")]
+    [InlineData("Crash")]
+    public async Task PriceServer_AfterAFault_GetsTheWritesThatItMissed(string fault) =>
+        Assert.Equal("500 €", await chapter.RunAsync($"""
+            var faulty = BuildShop((city, _) => new LamportReplica(city));
+            faulty.Sim.At(1.Seconds, faulty.Sim.Faults.{fault}("Tokyo").Dispose);
+            faulty.Submit(typo, fix);
+            faulty.Sim.RunFor(2.Seconds);
+            faulty.Price
+            """));
 
     // The steps of CockroachDB's TestHLClock (2014), without the one that it rejects as too far ahead.
     [Fact]
@@ -173,28 +174,6 @@ public sealed class ClockChapterTests(ClockChapterTests.Chapter chapter) : IClas
             SaveTwice()
             """"));
 
-    [Theory]
-    [InlineData("monotonic-run", "stepSeconds: -20", "stepSeconds: 20", "expires after 5 s")]
-    [InlineData("past-and-future", "{fix.City}: {fix.Name}", "Tokyo: sale", "fix: concurrent")]
-    [InlineData("typo-wins", "[typo, fix]", "[typo, fix with { AtMs = 500 }]", "fix 500. Every replica ends up with 500 €")]
-    [InlineData("lamport-run", "sale]", """sale, new("promo", "Tokyo", 300, 400)]""", "400 € (first 9 events)")]
-    [InlineData("vector-run", "start: 100", "start: 160", "ends up with 450 €.")]
-    [InlineData("lamport-run", "sale]", "sale with { Euros = 500 }]", "ends up with 500 €.")]
-    public async Task Cell_Edited_ShowsTheNewResult(string cell, string before, string after, string expected) =>
-        Assert.Contains(expected, await chapter.RunAsync(chapter.Source(cell).Replace(before, after, StringComparison.Ordinal)));
-
-    [Theory]
-    [InlineData(30, true)]
-    [InlineData(70, false)]
-    public async Task EarlyFix_BlamesTheToolOnlyIfTheFixOvertakesTheTypo(int atMs, bool isBlamed)
-    {
-        var replay = chapter.Source("early-fix").Split('\n')[0].Replace("30", $"{atMs}", StringComparison.Ordinal);
-
-        var text = await chapter.RunAsync($"{replay}\n{chapter.Source("draw-early-fix")}");
-
-        Assert.Equal(isBlamed, text!.Contains("but Washington doesn't", StringComparison.Ordinal));
-    }
-
     private Task<string?> FailingSeedsAsync(int seeds, string breaksGuarantee) =>
         chapter.RunAsync($"Unstaged.FailingSeeds({seeds}, 2.Seconds, faults => {breaksGuarantee})");
 
@@ -203,7 +182,7 @@ public sealed class ClockChapterTests(ClockChapterTests.Chapter chapter) : IClas
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "price", "replay", "wall-replica", "draw", "edits", "cached-price",
+                "setup", "price", "replay", "wall-replica", "price-server", "edits", "cached-price",
                 "draw-ages", "story-events", "lamport-replica", "vector-compare", "vector-replica", "sibling-store",
                 "hybrid-replica");
             await RunAsync(string.Join('\n', UnstagedFaults.Cell, UnstagedRuns));

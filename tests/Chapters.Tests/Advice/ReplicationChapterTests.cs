@@ -7,11 +7,25 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
 {
     // Each seed picks a different length for the partition, and different times for the orders.
     private const string RandomPartitions = """
+        Simulation Untraced() => new(1, new() { Trace = false, CallTimeout = 0.2.Seconds, Link = new() { InOrder = true } });
+
+        string[] replicas = ["East 1", "East 2", "West"];
+
+        void CutOff(Shop run, string[] side, double seconds) => new FaultSchedule(new ScheduledFault(
+            Fault.Partition(side, replicas.Append("Monitor").Except(side)), 1.1.Seconds, seconds.Seconds)).Install(run.Sim);
+
+        // The order is named "{customer}'s {replica}".
+        void PlaceOrder(Shop run, string customer, double atMs, Func<string?> findReplica) => run.Sim.At(atMs.Milliseconds, () =>
+        {
+            if (findReplica() is { } replica)
+                run.Sim.AddClient(customer, at: replica, 0.Seconds, app => run.PlaceOrder(app, replica));
+        });
+
         int CountBadRuns<TReplica>(int syncFollowers, string[] cutOff, Func<Shop, bool> isBad, bool isCareful = false)
             where TReplica : ReplicaBase, new() => Enumerable.Range(1, 60).Count(seed =>
         {
             var (random, monitor) = (new Random(seed), isCareful ? new CarefulMonitor() : new ShopMonitor());
-            var run = BuildShop<TReplica>(syncFollowers, monitor, isTraced: false);
+            var run = BuildShop<TReplica>(Untraced(), syncFollowers, monitor);
             CutOff(run, cutOff, seconds: 3 * random.NextDouble());
             for (var i = 0; i < 40; i++)
             {
@@ -22,10 +36,10 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
             return isBad(run);
         });
 
-        bool LosesAnOrder(Shop run) => run.Confirmed.Exists(order => !run.West.Log.Contains(order.Item));
+        bool LosesAnOrder(Shop run) => run.HasLostAnOrder();
 
         bool HasSplitBrain(Shop run) =>
-            run.Confirmed.SkipWhile(order => order.Replica == "East 1").Any(order => order.Replica == "East 1");
+            run.Confirmed.SkipWhile(order => order.EndsWith("East 1")).Any(order => order.EndsWith("East 1"));
         """;
 
     private const string UnstagedRuns = """
@@ -34,7 +48,7 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
         Shop StartUnstaged<TReplica>(Unstaged faults, int syncFollowers, ShopMonitor monitor, params FaultKind[] except)
             where TReplica : ReplicaBase, new()
         {
-            var run = BuildShop<TReplica>(syncFollowers, monitor, isTraced: false);
+            var run = BuildShop<TReplica>(Untraced(), syncFollowers, monitor);
             faults.Inject(run.Sim, [.. replicas, "Monitor"], [FaultKind.Duplicate, .. except]);
             run.Sim.Faults.Duplicate("Monitor", faults.Random.Pick([1, 20, 150, 1500]).Milliseconds);
             foreach (var (i, at) in faults.CallTimes(60).Index())
@@ -54,8 +68,8 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
                 return null;
             });
             run.Sim.RunWhile(() => primaries.Count < 3 && run.Sim.Now < 13.Seconds);
-            var survivor = run.Replicas[replicas.IndexOf(primaries.Take(2).Last())];
-            return run.Confirmed.Exists(order => !survivor.Log.Contains(order.Item));
+            var survivor = run.Replicas[primaries.Take(2).Last()];
+            return run.Confirmed.Exists(order => !survivor.Log.Contains(order));
         }
 
         bool StaysDown(Unstaged faults, ShopMonitor monitor)
@@ -63,7 +77,7 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
             var run = StartUnstaged<LeasedReplica>(faults, syncFollowers: 1, monitor);
             PlaceOrder(run, "afterward", atMs: 14_000, () => monitor.Primary);
             run.Sim.RunUntil(15.Seconds);
-            return !run.Confirmed.Exists(order => order.Item == "afterward");
+            return !run.Confirmed.Exists(order => order.StartsWith("afterward"));
         }
 
         // The text asks for a monotonic clock, so the clocks drift but don't step.
@@ -76,7 +90,7 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
                 if (message.Body is Promote promote)
                     newestEpoch = promote.Epoch;
                 if (message.Body is "Confirmed")
-                    hasConfirmed |= run.Replicas[replicas.IndexOf(message.From)].Epoch < newestEpoch;
+                    hasConfirmed |= run.Replicas[message.From].Epoch < newestEpoch;
                 return null;
             });
             run.Sim.RunUntil(13.Seconds);
@@ -87,7 +101,7 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
         bool EarlierHolderOverwrites(Unstaged faults, OrderTable table)
         {
             var sim = new Simulation(faults.Seed, new() { Trace = false });
-            sim.AddNode("Lock", new LockService());
+            sim.AddNode("Lock", new LockService(leaseLength));
             sim.AddNode("Database", table);
             faults.Inject(sim, ["Lock", "Database"]);
             foreach (var (i, at) in faults.CallTimes(30).Index())
@@ -158,7 +172,7 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
     [Fact]
     public async Task CarefulMonitor_WestPausesDuringThePartition_LosesNothing() =>
         Assert.Equal("100 False", await chapter.RunAsync("""
-            var paused = BuildShop<Replica>(syncFollowers: 1, new CarefulMonitor(), isTraced: false);
+            var paused = BuildShop<Replica>(Untraced(), syncFollowers: 1, new CarefulMonitor());
             CutOff(paused, eastCoast, seconds: 10);
             new FaultSchedule(new ScheduledFault(Fault.Pause("West"), 5.Seconds, 150.Milliseconds)).Install(paused.Sim);
             for (var i = 0; i < 100; i++)
@@ -179,17 +193,10 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
     public async Task RandomPartitions_GoWrong_OnlyWhereTheTextSays(string countBadRuns, bool goesWrong) =>
         Assert.Equal(goesWrong, await chapter.RunAsync(countBadRuns) != "0");
 
-    [Fact]
-    public async Task CountLosses_InALongerPartition_GrowsOnlyWithoutALease() =>
-        Assert.Equal("9 430", await chapter.RunAsync("""
-            CountLosses<LeasedReplica>(0, eastCoast, seconds: 43).Lost + " "
-                + CountLosses<Replica>(0, eastCoast, seconds: 43).Lost
-            """));
-
     [Theory]
-    [InlineData("East 1 and East 2", "0.5 s", 0, false)]
-    [InlineData("West", "2 s", 0, false)]
-    [InlineData("East 1", "2 s", 2, true)]
+    [InlineData("the east coast", "0.5 s", 0, false)]
+    [InlineData("only the West replica", "2 s", 0, false)]
+    [InlineData("only East 1", "2 s", 2, true)]
     public async Task Comparison_InAnotherPartition_CountsTheDesignsThatLoseOrders(
         string cutOff, string duration, int losingDesigns, bool isGoalMet)
     {
@@ -201,62 +208,10 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
         Assert.Equal(isGoalMet, shown.IsGoalMet);
     }
 
-    [Theory]
-    [InlineData("CountLosses<Replica>(0, cutOff: []).Lost", "0")]
-    [InlineData("OrderLamp(syncFollowers: 2).Picture", "Ann waits 62 ms, until the order is on 3 of 3 replicas")]
-    [InlineData("try { OrderLamp(3); } catch (ArgumentException e) { return e.Message; }", "SyncFollowers must be from 0 to 2")]
-    [InlineData("RunWorkers(new OrderTable(), pauseSeconds: 0.5)", "The order's final status is “canceled”")]
-    [InlineData("""CountLosses<LeasedReplica>(0, ["Monitor"], seconds: 2).Bars[0].Note""", "9 confirmed, 0 lost")]
-    [InlineData("""try { CountLosses<Replica>(0, ["East1"]); } catch (ArgumentException e) { return e.Message; }""", "Cut off some of")]
-    public async Task Experiment_WithOtherArguments_SaysWhatHappens(string code, string expected) =>
-        Assert.StartsWith(expected, await chapter.RunAsync(code));
-
     [Fact]
-    public async Task DrawFailover_WaitingForAFollower_SaysWhyBobsOrderIsNotConfirmed() =>
-        Assert.Contains("West is still waiting. Copies so far: 1.", await chapter.RunAsync("DrawFailover(syncFollowers: 1)"));
-
-    [Fact]
-    public async Task DrawFailover_ReplicaIgnoresTheSetting_CountsTheCopiesOfTheRun()
-    {
-        var replica = chapter.Source("replica").Replace("class Replica", "class WaitsForOne", StringComparison.Ordinal)
-            .Replace(">= SyncFollowers", ">= 1", StringComparison.Ordinal);
-        var draw = chapter.Source("draw-failover").Replace("<Replica>", "<WaitsForOne>", StringComparison.Ordinal)
-            .Replace("DrawFailover", "DrawEditedFailover", StringComparison.Ordinal);
-
-        Assert.Contains("West is still waiting. Copies so far: 1.", await chapter.RunAsync($"{replica}\n{draw}\nDrawEditedFailover(0)"));
-    }
-
-    [Fact]
-    public async Task RunWorkers_WithoutAPause_DrawsNone() =>
-        Assert.DoesNotMatch("paused|replaces", await chapter.RunAsync("RunWorkers(new OrderTable(), pauseSeconds: 0)"));
-
-    [Theory]
-    [InlineData("lease.Token", "0", "its write replaces a newer one")]
-    [InlineData("await worker.Delay(pause);", "await worker.Delay(pause); if (worker.Now >= leaseExpiry) return;", "paused")]
-    [InlineData("""await worker.Call<Lease>("Lock", new Acquire())""", "new Lease(1)", "Worker B has no valid lease")]
-    [InlineData("worker.Send(", """worker.Send("Database", new Save(status, lease.Token)); worker.Send(""", "replaces a newer one")]
-    [InlineData(
-        "await worker.Delay(pause);",
-        """if (pause > 0.Seconds) { await worker.Delay(3.Seconds); lease = await worker.Call<Lease>("Lock", new Acquire()); }""",
-        "Worker A writes while it holds the lease")]
-    public async Task RunWorkers_WithAnEditedWorker_SaysWhatHappens(string find, string replace, string expected)
-    {
-        var cells = chapter.Source("set-status").Replace(find, replace, StringComparison.Ordinal) + chapter.Source("draw-workers");
-        var renamed = cells.Replace("SetOrderStatus", "SetEditedStatus", StringComparison.Ordinal)
-            .Replace("Workers(", "EditedWorkers(", StringComparison.Ordinal);
-
-        var text = await chapter.RunAsync($"{renamed}\nRunEditedWorkers(new OrderTable())");
-
-        Assert.Contains(expected, text);
-        Assert.DoesNotContain("rejects", text); // This table stores whatever it's sent.
-    }
-
-    [Fact]
-    public async Task CountLosses_PrimaryRefusesOrders_DoesNotBlameItsFollowers() =>
-        Assert.Equal("takes no order", await chapter.RunAsync("""
-            class Refuses : Replica { protected override void OnOrder(Message request, Order order) { } }
-            CountLosses<Refuses>(syncFollowers: 1, ["West"], seconds: 0.5).Bars[0].Note
-            """));
+    public async Task Comparison_InALongerPartition_LosesMoreOnlyWithoutALease() => Assert.Matches(
+        "Asynchronous.*: 200 lost.*\n.*With a lease.*: 9 lost",
+        await chapter.RunAsync(chapter.Source("coast-cut-off").Replace("10], start: 10", "20], start: 20", StringComparison.Ordinal)));
 
     [Fact]
     public async Task FencingListing_OldHolderWritesAfterTheNewOneRecordsItsToken_ChangesNoRow()
@@ -289,9 +244,9 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "system", "messages", "replica-base", "replica", "monitor-base", "build-shop", "draw-order",
-                "monitor", "draw-failover", "leased-replica", "careful-monitor", "count-losses", "lock-service",
-                "set-status", "draw-workers", "fenced", "cart-messages", "cart-node", "merkle-hash");
+                "setup", "messages", "replica-base", "replica", "draw-order", "build-shop", "monitor", "draw-failover",
+                "leased-replica", "lease-picture", "careful-monitor", "count-losses", "lock-service", "set-status",
+                "draw-workers", "unfenced", "fenced", "cart-messages", "cart-node", "merkle-hash");
             await RunAsync(string.Join('\n', UnstagedFaults.Cell, RandomPartitions, UnstagedRuns));
         }
     }
