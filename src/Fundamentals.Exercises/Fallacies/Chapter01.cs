@@ -28,8 +28,14 @@ public static partial class Chapter01
     /// </summary>
     public static Exercise<Func<string, OrderPlaced?>> TolerantReader { get; } = Exercises.TolerantReader.Make();
 
+    /// <summary>
+    /// Gets exercise 1.4. <c>AddFaults(sim)</c> injects faults that get Ann charged twice. The client <c>shop</c> calls
+    /// <c>pay-1</c>, and after a timeout <c>pay-2</c>. Each server copies new idempotency keys to the other.
+    /// </summary>
+    public static Exercise<Action<Simulation>> BreakPayments { get; } = PaymentCluster.Make();
+
     /// <summary>Gets all exercises, in order.</summary>
-    public static IReadOnlyList<Exercise> All { get; } = [ChargeOnce, PageFailureRate, TolerantReader];
+    public static IReadOnlyList<Exercise> All { get; } = [ChargeOnce, PageFailureRate, TolerantReader, BreakPayments];
 
     /// <summary>Gets which of them are solved, according to the progress file in the current folder.</summary>
     public static ChapterProgress Progress => ChapterProgress.Of("Chapter 01, the eight fallacies", All, ProgressFile.Here);

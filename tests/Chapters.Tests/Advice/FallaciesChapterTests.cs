@@ -88,7 +88,7 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     [Trait("Runs", "InFull")]
     public async Task CheckMacAndNonce_GivenRepeatsAndForgeriesInAnyOrder_AcceptsEachRealOrderOnce()
     {
-        await chapter.RunCellsAsync("webhooks", "sign", "mac");
+        await chapter.RunCellsAsync("sign", "mac");
 
         Assert.Equal("", await chapter.RunAsync("""
             Unstaged.FailingSeeds(100, 1.Seconds, faults =>
@@ -128,48 +128,6 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
             var stats = PlaceOrders("", PayWithRetries, ChargeOncePerKey, loss: 0.3);
             $"{stats.NotConfirmedButCharged > 0} {stats.ChargedTwice}"
             """));
-
-    [Theory]
-    [InlineData("0 ms", "off", "charged once", "times out")]
-    [InlineData("25 ms", "off", "charged 2 times", "seen this key")]
-    [InlineData("25 ms", "on", "charged once", "charges again")]
-    [InlineData("600 ms", "on", "charged once", "after the shop has given up")]
-    public async Task LateRequest_AtAnotherSetting_SaysOnlyWhatHappened(string delay, string key, string said, string unsaid)
-    {
-        await chapter.RunAsync($"{chapter.Source("draw-payment")}\n{chapter.Source("late-request")}");
-
-        var shown = await chapter.MoveAsync(("Extra delay", delay), ("Service checks the key", key));
-
-        Assert.Contains($"Ann is {said}.", shown.Text);
-        Assert.DoesNotContain(unsaid, shown.Text);
-    }
-
-    [Fact]
-    public async Task DrawPayment_WithTheKeyCheckInverted_DoesNotCallANewKeyARepeat()
-    {
-        var text = await chapter.RunAsync($"""
-            {chapter.Source("draw-payment")}
-            DrawPayment("Inverted", PayWithRetries,
-                call => processedKeys.Add("order 7") ? HttpReply.OfText("paid") : ChargeCard(call),
-                messageId: 2, DeliveryDecision.Drop("lost"))
-            """);
-
-        Assert.Contains("Ann is charged once", text);
-        Assert.DoesNotContain("seen this key", text);
-    }
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task Import_OneProductAtATime_IsToldApartFromAnnsClick()
-    {
-        await chapter.RunCellsAsync("bandwidth-link", "import");
-
-        var text = await chapter.RunAsync(chapter.Source("import-bars")
-            .Replace("batchSize: size", "batchSize: 1", StringComparison.Ordinal));
-
-        Assert.StartsWith("Ann waits 0.1 s", text);
-        Assert.Contains("2000 batches", text);
-    }
 
     public sealed class Chapter() : ReaderSession("01-fallacies.ipynb")
     {

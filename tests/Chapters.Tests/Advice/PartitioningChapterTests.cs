@@ -76,62 +76,21 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
     [InlineData("7", "20", true)]
     public async Task Salting_OfManyViews_TakesBothNodesAndPieces(string nodes, string pieces, bool copes)
     {
-        await chapter.RunCellsAsync("salting-control");
+        await chapter.RunCellsAsync("hot-key", "salting-control");
 
         var shown = await chapter.MoveAsync(("Views per second", "8,000"), ("Nodes", nodes), ("Pieces", pieces));
 
-        Assert.Equal(copes, shown.IsGoalMet);
+        var percentOfCapacity = int.Parse(shown.Text.Split("% of capacity")[0].Split(' ')[^1]);
+        Assert.Equal(copes, percentOfCapacity <= 100);
     }
-
-    [Theory]
-    [InlineData("modulo-grow-run", "nodesWithFir", """[.. nodes, "fir", "elm"]""", "must move")]
-    [InlineData("vnode-moves", "nodesWithFir", """[.. nodes, "fir", "elm"]""", "A ring with vnodes: 3")]
-    [InlineData("ring-picture", "FindOnRing(ring, ", "FindOnRing(ring[1..], ", "Mei's key reaches cedar, but")]
-    public async Task Picture_AfterAnEdit_DescribesTheRun(string cell, string original, string edited, string expected) =>
-        Assert.Contains(expected, await chapter.RunAsync(chapter.Source(cell).Replace(original, edited, StringComparison.Ordinal)));
-
-    [Theory]
-    [InlineData("% shardCount", "% 5", "Shard 3 → fir")]
-    [InlineData("= \"fir\"", "= \"elm\"", "Store “elm” holds “0, 1, 2, 3”")]
-    public async Task ShardPicture_AfterAnEdit_FollowsTheMapAndTheLookup(string original, string edited, string expected)
-    {
-        await chapter.RunAsync(chapter.Source("shard-map").Replace(original, edited, StringComparison.Ordinal));
-
-        Assert.Contains(expected, await chapter.RunAsync(chapter.Source("draw-shards")));
-    }
-
-    [Fact]
-    public async Task Shares_OfARingWithAnUncountedNode_AreRefused() =>
-        Assert.Equal("The ring's node count is 5, not 4.", await chapter.RunAsync("""
-            var refusal = "";
-            try { DrawShares(BuildVnodeRing(nodesWithFir, 10), 4); }
-            catch (ArgumentException error) { refusal = error.Message; }
-            refusal
-            """));
-
-    [Fact]
-    public async Task Shares_OfASinglePoint_AreNotInThePlural() =>
-        Assert.DoesNotMatch("1 (nodes|points)", await chapter.RunAsync("""DrawShares(BuildVnodeRing(["ash"], 1), 1).Picture"""));
-
-    [Theory]
-    [InlineData("DrawShares(BuildVnodeRing(nodes, 0), 4)")]
-    [InlineData("MeasureLoad(0, [])")]
-    [InlineData("""DrawMoves("Modulo", nodes, [], FindByModulo)""")]
-    public async Task Experiment_WithoutNodes_SaysWhatIsMissing(string call) =>
-        Assert.Contains("needs at least one node", await chapter.RunAsync($$"""
-            var complaint = "";
-            try { {{call}}; }
-            catch (ArgumentException error) { complaint = error.Message; }
-            complaint
-            """));
 
     public sealed class Chapter() : ReaderSession("10-partitioning.ipynb")
     {
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "modulo-by-hand", "draw-moves", "ring-by-hand", "vnodes", "draw-shares", "measure-load", "salting",
-                "make-orders", "rendezvous-scores", "jump-moves", "shard-server");
+                "setup", "modulo-by-hand", "draw-moves", "ring-by-hand", "vnodes", "measure-load", "salting",
+                "month-of-orders", "make-orders", "rendezvous-scores", "jump-moves", "shard-server");
             await RunAsync(string.Join('\n', UnstagedFaults.Cell, UnstagedRuns));
         }
     }

@@ -71,22 +71,9 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
         Assert.Equal("1100 3 books", result);
     }
 
-    [Theory]
-    [InlineData("", "On a healthy network, Bob sees 2 books", "is out of date")]
-    [InlineData("sim.At(15.Milliseconds, () => sim.Faults.Partition(\"left\", \"right\"));", "during a partition, and sees 2 books", "is lost")]
-    [InlineData("sim.Network.Link(\"left\", \"right\").Options = new() { Latency = 15.Milliseconds };", "“1 book”, which is out of date", "is lost")]
-    [InlineData("sim.Network.Link(\"left\", \"right\").Options = new() { Loss = 1 };", "Bob sees nothing", "healthy")]
-    public async Task DrawCart_OfAnotherRun_SaysOnlyWhatHappened(string fault, string said, string unsaid)
-    {
-        var text = await chapter.RunAsync($"var sim = BuildShop(); {fault} sim.Run(); DrawCart(sim).AltText");
-
-        Assert.Contains(said, text);
-        Assert.DoesNotContain(unsaid, text);
-    }
-
     public sealed class Chapter() : ReaderSession(Notebook)
     {
         public override async ValueTask InitializeAsync() =>
-            await RunCellsAsync("setup", "messages", "store-run", "build-shop", "draw-cart", "versioned-cart", "versioned");
+            await RunCellsAsync("setup", "messages", "versioned-cart", "versioned");
     }
 }

@@ -40,7 +40,7 @@ public sealed class DiagramViewTests(WrittenBook book)
         var view = open.Cell("healthy").Locator("diagram-view");
         var frame = view.Locator(".stacked .frame");
 
-        await Expect(view.GetByText("On a healthy network")).ToBeVisibleAsync();
+        await Expect(view.GetByText("Ann saves her cart, and Bob")).ToBeVisibleAsync();
         await Expect(Button(view, "Enlarge")).ToBeVisibleAsync();
         Assert.Equal(0, await HiddenWidthAsync());
         await frame.ClickAsync();
