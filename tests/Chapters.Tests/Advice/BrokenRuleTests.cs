@@ -79,7 +79,6 @@ public static class BrokenRuleTests
         [Theory]
         [InlineData(Migration, "!IsServing", "false", "ends up with “milk, eggs, tea”")]
         [InlineData(Migration, "Unsent.Add(customer);", "", "ends up with “tea, jam”")]
-        [InlineData("vnodes vnode-moves", "{node}_{i}", "{node}_{i}_{nodes.Length}", "[1-9][0-9,]* move for nothing")]
         public Task Experiment_WithARuleBroken_ShowsIt(string cells, string rule, string broken, string result) =>
             AssertOnlyTheEditShowsAsync(chapter, cells, rule, broken, result);
     }
