@@ -17,10 +17,10 @@ public sealed class ServiceChapterRuleTests(
         IClassFixture<CachingChapterTests.Chapter>
 {
     [Theory]
-    [InlineData("bulkhead helper-chart", "new(maxCalls)", "new(1000)", "Bulkhead: recovers at")]
+    [InlineData("bulkhead helper-chart", "new(maxCalls)", "new(1000)", "Bulkhead: is still down")]
     [InlineData("bulkhead helper-chart", "slots.Release();", "", "at once: 0 with a bulkhead")]
-    [InlineData("breaker helper-chart", "return false;", "{ }", "Circuit breaker: recovers at")]
-    [InlineData("shedding expired-chart", "> maxWait", "> 1.Hours", "the queue grows")]
+    [InlineData("breaker helper-chart", "return false;", "{ }", "Circuit breaker: is still down")]
+    [InlineData("shedding expired-chart", "> maxWait", "> maxWait / 4", "The shop recovers")]
     public Task FailureModes_RuleBroken_ChangesTheExperiment(string cells, string rule, string broken, string result) =>
         AssertChangesAsync(failureModes, "08-failure-modes.ipynb", cells, rule, broken, result);
 
@@ -33,14 +33,14 @@ public sealed class ServiceChapterRuleTests(
         await failureModes.RunAsync(failureModes.Source("breaker").Replace(rule, broken, StringComparison.Ordinal));
         await failureModes.RunCellsAsync("helper-chart", "breaker");
 
-        Assert.Equal("True", await failureModes.RunAsync("""$"{Enumerable.Range(13, 9).Max(withBreaker.WaitingIn) > 5}" """));
+        Assert.Equal("True", await failureModes.RunAsync("""$"{withBreaker.Seconds[13..22].Max(second => second.Stuck) > 5}" """));
     }
 
     [Theory]
-    [InlineData("price async-service waiting-same", ", cancellationToken: token", "", "sends the discounted price")]
-    [InlineData("retry-loop attempts", " * app.Random.NextDouble()", "", "gives up at 240 ms")]
+    [InlineData("price price-run waiting-same", ", cancellationToken: token", "", "the discounted price arrives too late")]
+    [InlineData("retry-loop attempts-run attempts", " * app.Random.NextDouble()", "", "takes 240 ms")]
     [InlineData("degrading slow-discounts", "service.Name == \"price\"", "false", "Ann sees an error")]
-    [InlineData("instead degrading grid", "cacheAge > 2.Minutes", "cacheAge > 1.Hours", "no page for 0 minutes")]
+    [InlineData("instead degrading basic-run grid", "cacheAge > 2.Minutes", "cacheAge > 1.Hours", "no page for 0 minutes")]
     public Task Resilience_RuleBroken_ChangesTheExperiment(string cells, string rule, string broken, string result) =>
         AssertChangesAsync(resilience, "13-staying-up.ipynb", cells, rule, broken, result);
 
