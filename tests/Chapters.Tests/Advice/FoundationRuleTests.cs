@@ -37,7 +37,7 @@ public sealed class FoundationRuleTests : IAsyncLifetime
     [InlineData(Payments, "retry <= 5", "retry <= 0", "Retries and key +95 +49")]
     [InlineData(Payments, "return PaymentResult.Unknown;", "return PaymentResult.Declined;", "Retries and key +95 +49")]
     [InlineData("address-book move-chart", "expiresAt = shop.Now;", "{ }", "evict: 4 lookups.*lowest 0 at 57 s")]
-    [InlineData("webhooks sign forged-webhook", "ComputeMac(text), mac)", "mac, mac)", "(?s)^(?!.*Invariant holds).*Invariant broken")]
+    [InlineData("sign webhooks forged-webhook", "ComputeMac(text), mac)", "mac, mac)", "(?s)^(?!.*Invariant holds).*Invariant broken")]
     [InlineData("sign mac eve-run", " && seenNonces.Add(nonce)", "", "nonce +nothing +20 EUR to Bob, and")]
     [InlineData("sign mac eve-run", "IsAuthentic(order, mac) &&", "", "nonce +20 EUR to Eve")]
     public Task Fallacies(string cells, string find, string replace, string result) =>
