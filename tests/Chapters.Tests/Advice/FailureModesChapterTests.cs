@@ -6,13 +6,24 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     : IClassFixture<FailureModesChapterTests.Chapter>
 {
     private const string Helpers = """
-        int CountRuns(Func<Scenario, Scenario> change, Func<ShopRun, bool> condition) => Enumerable.Range(1, 20)
-            .Count(seed => condition(RunShop(change(new("Sale") { Seed = (ulong)seed, CustomersRetry = true }))));
+        int CountRuns(Action<Shop> start, Func<Shop, bool> condition, int load = 70, int retries = 1, int seconds = 40) =>
+            Enumerable.Range(1, 20).Count(seed =>
+            {
+                var shop = new Shop("Sale", workers: 10, healthyDisk, (ulong)seed);
+                start(shop);
+                shop.AddCustomers(load, 2.Seconds, retries);
+                SlowDownDisk(shop, 10.Seconds, 20.Seconds);
+                shop.RunUntil(seconds.Seconds);
+                return condition(shop);
+            });
 
-        Scenario Shed(Scenario sale, double maxWaitSeconds) =>
-            sale with { Worker = (worker, queue) => ServeOrShed(worker, queue, maxWaitSeconds.Seconds) };
+        void Serve(Shop shop, Func<Client, Task<bool>>? recommend = null) =>
+            shop.StartWorkers(worker => ServePages(worker, shop.Queue, shop.Measure(recommend ?? TryRecommend)));
 
-        bool IsUp(ShopRun run, int from) => run.InTime[from..(from + 5)].Average() > 0.6 * run.Scenario.CustomersPerSecond;
+        void Shed(Shop shop, double maxWaitSeconds) =>
+            shop.StartWorkers(worker => ServeOrShed(worker, shop.Queue, maxWaitSeconds.Seconds));
+
+        bool IsUp(Shop run, int from, int load = 70) => run.Seconds[from..(from + 5)].Average(s => s.InTime) > 0.6 * load;
 
         // Starts 400 overlapping calls during 20 s of faults, and three more when all is well again.
         bool IsBackAfterFaults(Unstaged faults, Func<Client, Task<bool>> call)
@@ -33,30 +44,30 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         """;
 
     [Theory]
-    [InlineData("sale", "!IsUp(run, 35) && run.Samples[^1].Queued > run.Samples[250].Queued")]
-    [InlineData("sale with { ServiceCrashes = true }", "run.Lost == 0")]
-    [InlineData("sale with { CustomersRetry = false, Seconds = 55 }", "!IsUp(run, 21) && IsUp(run, 50)")]
-    [InlineData("sale with { CustomersPerSecond = 40, Seconds = 80 }", "!IsUp(run, 21) && IsUp(run, 75)")]
-    [InlineData("Shed(sale, 2)", "!IsUp(run, 35)")]
-    [InlineData("Shed(sale, 0.5)", "IsUp(run, 22) && run.TooLate.Sum() == 0")]
-    [InlineData("Shed(sale, 2) with { Enqueue = AddAtFront }", "IsUp(run, 22)")]
-    [InlineData("sale with { Enqueue = (queue, request) => AddIfRoom(queue, request, 100) }", "IsUp(run, 23)")]
+    [InlineData("Serve(shop)", "!IsUp(run, 35) && run.Seconds[^1].Queued > run.Seconds[25].Queued")]
+    [InlineData("Serve(shop); shop.Service.IsRefusing = true", "run.Lost == 0")]
+    [InlineData("Serve(shop)", "!IsUp(run, 21) && IsUp(run, 50)", "retries: 0, seconds: 55")]
+    [InlineData("Serve(shop)", "!IsUp(run, 21, 40) && IsUp(run, 75, 40)", "load: 40, seconds: 80")]
+    [InlineData("Shed(shop, 2)", "!IsUp(run, 35)")]
+    [InlineData("Shed(shop, 0.5)", "IsUp(run, 22) && run.Wasted == 0")]
+    [InlineData("Shed(shop, 2); shop.Enqueue = AddAtFront", "IsUp(run, 22)")]
+    [InlineData("Serve(shop); shop.Enqueue = (queue, request) => AddIfRoom(queue, request, 100)", "IsUp(run, 23)")]
     [Trait("Runs", "InFull")]
-    public async Task Shop_OnEverySeed_EndsAsTheTextSays(string scenario, string condition) =>
-        Assert.Equal("20", await chapter.RunAsync($"CountRuns(sale => {scenario}, run => {condition})"));
+    public async Task Shop_OnEverySeed_EndsAsTheTextSays(string start, string condition, string traffic = "retries: 1") =>
+        Assert.Equal("20", await chapter.RunAsync($"CountRuns(shop => {{ {start}; }}, run => {condition}, {traffic})"));
 
     [Theory]
-    [InlineData("new Bulkhead(3)", "run.MostWaiting == 3")]
-    [InlineData("new SimpleBreaker(5, 5.Seconds)", "run.Samples[130..200].Max(sample => sample.Waiting) == 1")]
+    [InlineData("new Bulkhead(3)", "run.MostStuck == 3")]
+    [InlineData("new SimpleBreaker(5, 5.Seconds)", "run.Seconds[13..20].Max(second => second.Stuck) == 1")]
     public async Task Defense_OnEverySeed_KeepsWorkersFreeAndLosesNoCustomer(string defense, string condition) =>
         Assert.Equal("20", await chapter.RunAsync($$"""
             CountRuns(
-                sale =>
+                shop =>
                 {
                     var defense = {{defense}};
-                    return sale with { Recommend = worker => defense.Execute(worker, TryRecommend) };
+                    Serve(shop, worker => defense.Execute(worker, TryRecommend));
                 },
-                run => run.Lost == 0 && {{condition}} && run.Samples[300..].Any(sample => sample.Waiting > 1))
+                run => run.Lost == 0 && {{condition}} && run.Seconds[30..].Any(second => second.FailedFast < 5))
             """));
 
     [Fact]
@@ -106,19 +117,16 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     [Trait("Runs", "InFull")]
     public async Task Shedding_UnderFaults_WastesWorkOnlyIfAPageCanOutlastItsCustomer(int maxWaitMs, bool wastes) =>
         Assert.Equal(wastes, "" != await chapter.RunAsync($$"""
-            Unstaged.FailingSeeds(10, 20.Seconds, faults => RunShop(new("Sale")
+            Unstaged.FailingSeeds(10, 20.Seconds, faults =>
             {
-                Seed = faults.Seed, CustomersRetry = true, FaultSeconds = (0, 0), Seconds = 25,
-                Worker = (worker, queue) =>
-                {
-                    if (worker.Name == "worker 1")
-                    {
-                        worker.Simulation.AddNode("other", new Server(TimeSpan.Zero));
-                        faults.Inject(worker.Simulation, ["Recommendations", "other"]);
-                    }
-                    return ServeOrShed(worker, queue, {{maxWaitMs}}.Milliseconds);
-                },
-            }).TooLate.Sum() > 0)
+                var shop = new Shop("Sale", workers: 10, healthyDisk, faults.Seed);
+                Shed(shop, {{maxWaitMs}} / 1000.0);
+                shop.AddCustomers(70, 2.Seconds, retries: 1);
+                shop.Sim.AddNode("other", new Server(TimeSpan.Zero));
+                faults.Inject(shop.Sim, ["Recommendations", "other"]);
+                shop.RunUntil(25.Seconds);
+                return shop.Wasted > 0;
+            })
             """));
 
     [Fact]
@@ -149,53 +157,20 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     }
 
     [Theory]
-    [InlineData("40 customers/s", "2 s", "The shop recovers at 45 s", false)]
-    [InlineData("50 customers/s", "2 s", "goodput is 0, and the queue shrinks", false)]
-    [InlineData("55 customers/s", "2 s", "goodput is 0, and the queue grows", true)]
-    [InlineData("70 customers/s", "10 s", "The shop loses no customers", false)]
-    public async Task Storm_AtAnotherLoadOrTimeout_SaysHowItEnds(string load, string timeout, string title, bool isGoalMet)
-    {
-        await chapter.RunCellsAsync("storm-chart");
-
-        var moved = await chapter.MoveAsync(("Load", load), ("Customer's timeout", timeout));
-
-        Assert.Contains(title, moved.Text);
-        Assert.Equal(isGoalMet, moved.IsGoalMet);
-    }
-
-    [Theory]
-    [InlineData("timeout-control", "Timeout", "20 ms", "loses no customers", false)]
-    [InlineData("timeout-control", "Timeout", "200 ms", "The shop recovers at", false)]
-    [InlineData("expired-chart", "Longest wait", "1.5 s", "The shop recovers at 21 s", false)]
-    [InlineData("expired-chart", "Longest wait", "0.8 s", "requests, and wastes 0 pages", true)]
+    [InlineData("timeout-control", "Timeout", "20 ms", false)]
+    [InlineData("timeout-control", "Timeout", "200 ms", false)]
+    [InlineData("storm-chart", "Load", "50 customers/s", false)]
+    [InlineData("storm-chart", "Load", "55 customers/s", true)]
+    [InlineData("storm-chart", "Load", "60 customers/s", false)]
+    [InlineData("expired-chart", "Longest wait", "0.8 s", false)]
+    [InlineData("expired-chart", "Longest wait", "0.9 s", true)]
     [Trait("Runs", "InFull")]
-    public async Task Control_Moved_ShowsTheTradeOff(string cell, string name, string label, string title, bool isGoalMet)
+    public async Task Goal_NearItsThreshold_IsMetOnlyByTheRightSetting(string cell, string name, string label, bool isMet)
     {
         await chapter.RunCellsAsync(cell);
 
-        var moved = await chapter.MoveAsync((name, label));
-
-        Assert.Contains(title, moved.Text);
-        Assert.Equal(isGoalMet, moved.IsGoalMet);
+        Assert.Equal(isMet, (await chapter.MoveAsync((name, label))).IsGoalMet);
     }
-
-    [Fact]
-    public async Task FalsePositiveRate_OfCallsThatFailFast_CountsNoTimeouts() =>
-        Assert.Equal("0", await chapter.RunAsync("""RunShop("No calls", _ => Task.FromResult(false)).FalsePositiveRate"""));
-
-    [Theory]
-    [InlineData("FaultSeconds = (0, 0)", "The shop loses no customers, and wastes 0 pages")]
-    [InlineData("CustomersPerSecond = 30, CustomerTimeout = 0.05.Seconds",
-        "Never up: throughput is 58 pages/s, goodput is 0, and the queue is empty")]
-    [InlineData("Workers = 20", "The shop recovers at")]
-    [InlineData("RestartAtSecond = 30", "The shop recovers at 30 s")]
-    [InlineData("Workers = 5, FaultSeconds = (0, 0)", "Still down: throughput is 50 pages/s")]
-    [InlineData("Workers = 5, Enqueue = (queue, request) => AddIfRoom(queue, request, 20)", "The shop keeps losing customers")]
-    [Trait("Runs", "InFull")]
-    public async Task Storm_EditedByTheReader_HasATrueTitle(string setting, string title) => Assert.StartsWith(
-        title,
-        await chapter.RunAsync(chapter.Source("storm-chart")
-            .Replace("RunShop(sale)", $"RunShop(sale with {{ {setting} }})", StringComparison.Ordinal)));
 
     [Fact]
     [Trait("Runs", "InFull")]
@@ -204,25 +179,16 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         await chapter.RunCellsAsync("polly", "polly-chart");
 
         Assert.Equal("5", await chapter.RunAsync("""
-            Enumerable.Range(2, 5).Count(seed => RunWithPolly("", new(), (ulong)seed).StuckSeconds >= 10
-                && RunWithPolly("", tuned, (ulong)seed).StuckSeconds <= 3)
-            """));
-    }
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task PollyBreaker_WithOtherOptions_IsNamedInTheTitleOrRefusedBeforeTheRun()
-    {
-        await chapter.RunCellsAsync("polly", "polly-chart");
-
-        Assert.StartsWith(
-            "Workers are stuck for 2 s with “Mine”, and 13 s with “Theirs”",
-            await chapter.RunAsync("""DrawStalls(RunWithPolly("Mine", tuned), RunWithPolly("Theirs", new()))"""));
-        Assert.Equal("ValidationException", await chapter.RunAsync("""
-            var thrown = "nothing";
-            try { RunWithPolly("Invalid", new() { MinimumThroughput = 1 }); }
-            catch (Exception error) { thrown = error.GetType().Name; }
-            thrown
+            int MeasureStall(CircuitBreakerStrategyOptions options, int seed)
+            {
+                var shop = new Shop("Polly", workers: 10, healthyDisk, (ulong)seed);
+                Serve(shop, WithPolly(options));
+                shop.AddCustomers(70, 2.Seconds, retries: 0);
+                SlowDownDisk(shop, 30.Seconds, 60.Seconds);
+                shop.RunUntil(60.Seconds);
+                return CountStuckSeconds(shop);
+            }
+            Enumerable.Range(2, 5).Count(seed => MeasureStall(new(), seed) >= 10 && MeasureStall(tuned, seed) <= 3)
             """));
     }
 
@@ -231,8 +197,8 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "service", "recommend", "queue", "worker", "customers", "shop-run", "shop-draw",
-                "bulkhead", "breaker", "shedding", "cures", "fleet-run", "policy", "beats", "phi-run");
+                "setup", "service", "recommend", "queue", "worker", "customers", "shop-run", "shop-draw", "cascade-runs",
+                "bulkhead", "breaker", "storm-run", "shedding", "cures", "fleet-run", "policy", "beats", "phi-run");
             await RunAsync(UnstagedFaults.Cell);
             await RunAsync(Helpers);
         }

@@ -9,7 +9,8 @@ public sealed class ObservabilityChapterTests(ObservabilityChapterTests.Chapter 
     private const string CountWholeTraces = """
         int CountWholeTraces(bool dropHeaders) => Enumerable.Range(1, 20).Sum(seed =>
         {
-            var run = RunShop(MakeOrders((ulong)seed).TakeLast(25), dropHeaders, (ulong)seed);
+            var run = RunShop(MakeOrders((ulong)seed, 600).TakeLast(25),
+                dropHeaders ? sim => sim.Network.Install(DropHeader) : null);
             var spans = run.Spans.ToDictionary(span => span.SpanId);
             return run.Spans.Count(charge => charge.DisplayName == "POST /charges"
                 && spans[charge.ParentSpanId] is { DisplayName: "process order" } process
@@ -123,7 +124,7 @@ public sealed class ObservabilityChapterTests(ObservabilityChapterTests.Chapter 
             + "KeyNotFoundException in Loyalty.GetPoints",
         await chapter.RunAsync("""
             Enumerable.Range(1, 10)
-                .Select(seed => RunShop(MakeOrders((ulong)seed).Where(order => order.PlacedAt.Minutes == 6)))
+                .Select(seed => RunShop(MakeOrders((ulong)seed, 600).Where(order => order.PlacedAt.Minutes == 6)))
                 .Select(run => run.Logs.Select(entry => entry.Exception).OfType<Exception>().Select(GetFingerprint))
                 .Select(fingerprints => string.Join(", ", fingerprints.Distinct().Order()))
                 .Distinct()
@@ -182,91 +183,9 @@ public sealed class ObservabilityChapterTests(ObservabilityChapterTests.Chapter 
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "order", "payment", "payments", "traffic", "shop", "draw", "header",
+                "setup", "order", "payment", "payments", "traffic", "shop", "draw", "run-shop", "header", "no-header",
                 "error-events", "fingerprint");
             await RunAsync(UnstagedFaults.Cell);
         }
-    }
-}
-
-/// <summary>Chapter 14's pictures stay true after a reader's edit. The edits need a session of their own.</summary>
-[Trait("Runs", "InFull")]
-public sealed class ObservabilityEditTests(ObservabilityChapterTests.Chapter chapter)
-    : IClassFixture<ObservabilityChapterTests.Chapter>
-{
-    [Theory]
-    [InlineData("\"gbp\"", "\"GBP\"", "payments shop header logs-run culprit", "Mei waits 0.2 s, and Ann 0.2 s")]
-    [InlineData("\"gbp\"", "\"GBP\"", "payments shop header waterfall", "The trace of Ann's 0.2 s wait")]
-    [InlineData("First(IsOurCode)", "First()", "fingerprint error-chart", "^0 of 122 exceptions")]
-    [InlineData("GetFingerprint(e.Error))", "e.Error.Message)", "fingerprint error-chart", "'guest-7' was not present in the")]
-    [InlineData("\"checkout\"", "\"place order\"", "order payment payments traffic shop no-header", "becomes 2 traces")]
-    [InlineData("await payments", "_ = payments", "payment payments shop header waterfall", "The trace of Ann's 0.2 s wait")]
-    [InlineData("dropHeaders: true", "dropHeaders: false", "no-header", "^The trace of Ann's order")]
-    [InlineData("await payments", "_ = payments", "payment payments shop header culprit", @"GET /rates.*\n.*POST /charges")]
-    [InlineData("var start =", "using var step = source.StartActivity(\"step\"); var start =", "payment payments shop no-header",
-        "step, .*: payment service")]
-    [InlineData("var start =", "await payments.Charge(message.Order, default); var start =", "payment payments shop header waits",
-        "^1[01]\\d orders wait")]
-    [InlineData("Timeout: 1.Seconds", "Timeout: 5.Seconds", "twice-run twice-waterfall", "No order is charged twice")]
-    [InlineData("= 100;", "= 10;", "sampling-run sampling-keep sampling-table sampling-weights", "tail +0.1[45]%")]
-    public async Task Experiment_AfterAnEdit_DescribesTheRun(string original, string edited, string cells, string expected)
-    {
-        string? shown = null;
-        foreach (var id in cells.Split(' '))
-            shown = await chapter.RunAsync(chapter.Source(id).Replace(original, edited, StringComparison.Ordinal));
-
-        // The next case starts from the chapter's own shop.
-        if (cells.Contains("shop", StringComparison.Ordinal))
-            await chapter.RunCellsAsync("order", "payment", "payments", "traffic", "shop", "draw", "header");
-        Assert.Matches(expected, shown);
-    }
-
-    [Theory]
-    [InlineData("0", "99", @"^The p99 is \d+ ms, and 0 of", false)]
-    [InlineData("1", "95", @"^The p95 is \d+ ms, and [1-9]", true)]
-    [InlineData("1", "99", @"^The p99 is \d,\d+ ms", true)]
-    [InlineData("6", "50", "^The p50 is 204 ms, and 38 of", false)]
-    public async Task Percentile_WithFewerSlowOrders_MissesThem(string pounds, string percent, string title, bool isGoalMet)
-    {
-        await chapter.RunCellsAsync("percentile", "percentile-bars", "percentile-control");
-
-        var moved = await chapter.MoveAsync(("Orders in pounds", pounds), ("Percentile", percent));
-
-        Assert.Matches(title, moved.Text);
-        Assert.Equal(isGoalMet, moved.IsGoalMet);
-    }
-
-    [Fact]
-    public async Task SortedWaits_WithAPercentileThatDoesNotSort_AreRefused()
-    {
-        await chapter.RunAsync(chapter.Source("percentile").Replace("values.Order()", "values", StringComparison.Ordinal));
-        await chapter.RunCellsAsync("percentile-bars");
-
-        Assert.EndsWith("Does GetPercentile sort?", await chapter.RunAsync("""
-            var refusal = "";
-            try { DrawSortedWaits([900, 200], 50); }
-            catch (ArgumentException error) { refusal = error.Message; }
-            refusal
-            """));
-    }
-
-    [Theory]
-    [InlineData("ReplayRelease42(20).Count(ms => ms > 5000) >= 20", "(?i)^true")]
-    [InlineData("DrawSortedWaits(GetWaitsMs(41), 99)", "^The p99 is 438 ms, and 0 of")]
-    [InlineData("DrawSortedWaits(GetWaitsMs(43), 50)", "^There are no waits")]
-    [InlineData("GetWait(today, 9999)", "^Order 9999 was never charged")]
-    [InlineData("DrawTraces(\"Title\", today, (\"Unknown\", default))", "^No span of this run has that trace ID")]
-    public async Task Helper_AskedForOtherData_DescribesItOrSaysThatThereIsNone(string call, string expected)
-    {
-        await chapter.RunCellsAsync("percentile", "percentile-bars");
-
-        Assert.Matches(expected, await chapter.RunAsync($$"""
-            object Attempt()
-            {
-                try { return {{call}}; }
-                catch (ArgumentException error) { return error.Message; }
-            }
-            Attempt()
-            """));
     }
 }

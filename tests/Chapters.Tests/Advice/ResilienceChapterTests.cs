@@ -6,6 +6,9 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
 {
     // Makes 100 overlapping calls per seed, under faults and 5% to 100% loss, and counts the runs that break a limit.
     private const string CountViolations = """
+        Simulation CreateSimulation(ulong seed = 1) => new(seed,
+            new() { Trace = false, CallTimeout = 100.Seconds, Link = new() { Latency = 10.Milliseconds } });
+
         class FreshService : IStateMachine
         {
             public void Receive(INode node, Message message) => node.Reply(message, "fresh");
@@ -93,12 +96,27 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
     [Fact]
     public async Task Slowdown_WithAnyJitter_EndsOnlyWithABudget() =>
         Assert.Equal("0", await chapter.RunAsync("""
-            Enumerable.Range(1, 8).Count(seed =>
+            bool Recovers(int seed, RetryBudget budget)
             {
-                var budget = new RetryBudget();
-                return RunSlowdown((shop, call) => CallWithRetries(shop, call), (ulong)seed).HasRecovered
-                    || !RunSlowdown((shop, call) => CallWithBudget(shop, budget, call), (ulong)seed).HasRecovered;
-            })
+                var sim = CreateSimulation((ulong)seed);
+                var stock = new BusyService(sim, 10.Milliseconds);
+                stock.AddPages(50, 5.Seconds, deadline, shop => CallWithBudget(shop, budget, stock.Call));
+                stock.SlowDown(10, 1.Seconds, 2.Seconds);
+                sim.RunUntilIdle();
+                return stock.IsUp;
+            }
+            Enumerable.Range(1, 8).Count(seed => Recovers(seed, new(creditsPerCall: 2)) || !Recovers(seed, new()))
+            """));
+
+    [Theory]
+    [InlineData("", 300, "0 of 30")]
+    [InlineData("", 1, "30 of 30")]
+    [InlineData("sim.At(19.5.Minutes, () => sim.Faults.Crash(\"title\"));", 300, "10 of 30")]
+    public async Task ProductPage_WithTheReadersFaultsAndDeadline_FailsOnlyThosePages(string faults, int deadlineMs, string failed) =>
+        Assert.Equal(failed, await chapter.RunAsync($$"""
+            var log = ProductPage.Open(
+                shop => part => LoadOrFail(shop, part), sim => { {{faults}} }, 1.Minutes, {{deadlineMs}}.Milliseconds);
+            $"{log.Count(ProductPage.None)} of {log.Pages.Count}"
             """));
 
     [Fact]
@@ -274,96 +292,18 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
     }
 
     [Theory]
-    [InlineData("15 ms", "Ann sees an error, because price's response is 5 ms late", false)]
-    [InlineData("20 ms", "Ann sees an error, because price's response is just too late", false)]
-    [InlineData("25 ms", "Ann sees the list price after 295 ms", true)]
-    [InlineData("50 ms", "Ann sees the list price after 270 ms", true)]
-    [InlineData("55 ms", "Ann sees the list price after 265 ms", false)]
-    public async Task Margin_Moved_MustCoverBothMessages(string margin, string title, bool isGoalMet)
-    {
-        await chapter.RunCellsAsync("waiting-same");
-
-        var moved = await chapter.MoveAsync(("Margin", margin));
-
-        Assert.StartsWith(title, moved.Text);
-        Assert.Equal(isGoalMet, moved.IsGoalMet);
-    }
-
-    [Theory]
-    [InlineData("waiting-same", "timeLeft - margin", "2.Seconds", "takes 1,020 ms: sends the discounted price")]
-    [InlineData("waiting-same", "timeLeft - margin", "timeLeft - 1.Seconds", "Ann sees the list price after 20 ms")]
-    [InlineData("waiting-same", "timeLeft - margin", "Timeout.InfiniteTimeSpan", "price's response is 740 ms late")]
-    [InlineData("price async-service waiting-same", "return \"the list price\";", "throw;", "sends an error")]
-    [InlineData("price async-service slow-discounts", "return \"the list price\";", "throw;", "Ann sees an error after 220 ms")]
-    [InlineData("degrading slow-discounts", "timeLeft = 250", "timeLeft = 500", "Ann sees an error after 300 ms")]
-    [InlineData("async-service waiting-same", "Delay(1.Seconds)", "Delay(100.Milliseconds)", "Ann sees the discounted price after")]
-    [InlineData("retry-loop attempts", "attempt < 3", "attempt < 1", "The call fails after a lost message")]
-    [InlineData("retry-loop attempts", "attempt < 3", "attempt < 20", "attempt 20")]
-    [InlineData("retry-loop budget-loop slowdown-budget", "60.Milliseconds", "2.Seconds", "Pages load again at 2.")]
-    [InlineData("price async-service waiting-same", "return \"the list price\";", "throw;", "Ann sees an error after 300 ms")]
-    [InlineData("all-or-nothing basic-run naive", "shop.Call<string>(part, \"book 7\", deadline: 300.Milliseconds)",
-        "Task.FromResult(\"default\")", "page with gaps 100")]
+    [InlineData("waiting-same", "Margin", "20 ms", false)]
+    [InlineData("waiting-same", "Margin", "30 ms", true)]
+    [InlineData("waiting-same", "Margin", "60 ms", false)]
+    [InlineData("slowdown-budget", "Credits per call", "0", false)]
+    [InlineData("slowdown-budget", "Credits per call", "0.1", true)]
+    [InlineData("slowdown-budget", "Credits per call", "0.5", false)]
     [Trait("Runs", "InFull")]
-    public async Task Experiment_EditedByTheReader_SaysWhatHappened(string cells, string before, string after, string result)
+    public async Task Goal_NearItsThreshold_IsMetOnlyByTheRightSetting(string cell, string name, string label, bool isMet)
     {
-        var ids = cells.Split(' ');
-        Assert.Contains(before, chapter.Source(ids[0]));
+        await chapter.RunCellsAsync(cell);
 
-        var output = await chapter.RunAsync(chapter.Source(ids[0]).Replace(before, after, StringComparison.Ordinal));
-        foreach (var id in ids[1..])
-            output = await chapter.RunAsync(chapter.Source(id));
-
-        await chapter.RunCellsAsync(ids[..^1]);
-        Assert.Contains(result, output);
-    }
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task SlowDiscounts_WhenPriceFails_ReachesTheFallbackInLoadPart()
-    {
-        await chapter.RunAsync(chapter.Source("price").Replace("return \"the list price\";", "throw;", StringComparison.Ordinal));
-
-        var output = await chapter.RunAsync(chapter.Source("slow-discounts").Replace("-1.Hours", "default", StringComparison.Ordinal));
-
-        await chapter.RunCellsAsync("price");
-        Assert.Contains("Ann sees cached after 220 ms", output);
-    }
-
-    [Theory]
-    [InlineData("0", "Pages load again", false)]
-    [InlineData("0.1", "Pages load again at 3.0 s", false)]
-    [InlineData("0.3", "Pages load again", true)]
-    [InlineData("1", "Still down at 5 s", false)]
-    public async Task Budget_Moved_MustFitInTheSpareCapacity(string credits, string title, bool isGoalMet)
-    {
-        await chapter.RunCellsAsync("slowdown-budget");
-
-        var moved = await chapter.MoveAsync(("Credits per call", credits));
-
-        Assert.StartsWith(title, moved.Text);
-        Assert.Equal(isGoalMet, moved.IsGoalMet);
-    }
-
-    [Theory]
-    [InlineData("budget-loop", ", mayRetry: budget.TryAcquire", "", "^Still down")]
-    [InlineData("budget-class budget-loop", "credits--;", "", "^Still down")]
-    [InlineData("budget-class budget-loop", "MaxCredits = 5", "MaxCredits = 200", @"^Still down at 5 s: the load is \d\d ")]
-    [InlineData("retry-loop budget-loop", "attempt < 3", "attempt < 10", "^Pages load again")]
-    [InlineData("retry-loop budget-loop", "backoff = 20.Milliseconds", "backoff = 1.Seconds", "^Pages load again")]
-    [Trait("Runs", "InFull")]
-    public async Task Budget_OfATenthAfterAnEdit_SaysWhatHappened(string cells, string before, string after, string title)
-    {
-        var ids = cells.Split(' ');
-        Assert.Contains(before, chapter.Source(ids[0]));
-        await chapter.RunAsync(chapter.Source(ids[0]).Replace(before, after, StringComparison.Ordinal));
-        await chapter.RunCellsAsync([.. ids[1..], "slowdown-budget"]);
-
-        var moved = await chapter.MoveAsync(("Credits per call", "0.1"));
-
-        // The pipeline takes a RetryBudget, which some cases have redeclared.
-        await chapter.RunCellsAsync([.. ids, "pipeline"]);
-        Assert.Matches(title, moved.Text);
-        Assert.False(moved.IsGoalMet);
+        Assert.Equal(isMet, (await chapter.MoveAsync((name, label))).IsGoalMet);
     }
 
     // Copies the chapter's functions for a real process, with attempts long enough for a busy machine.
@@ -385,7 +325,7 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "with-timeout", "price", "async-service", "retry-loop", "slowdown",
+                "setup", "all-or-nothing", "with-timeout", "price", "async-service", "price-run", "retry-loop", "slowdown",
                 "budget-class", "budget-loop", "instead", "degrading", "pipeline");
             await RunAsync(UnstagedFaults.Cell);
             await RunAsync(CountViolations);

@@ -42,22 +42,35 @@ public static class ProductPage
     /// fallback it used. If any part times out or is rejected, the page fails.
     /// </param>
     /// <returns>What each customer saw.</returns>
-    public static PageLog Open(Func<Client, Func<string, Task<string>>> design)
+    public static PageLog Open(Func<Client, Func<string, Task<string>>> design) =>
+        Open(design, Break, TimeSpan.FromSeconds(2), Timeout);
+
+    /// <summary>Runs the half hour with your own faults and customers.</summary>
+    /// <param name="design">Creates the function that loads a part by name.</param>
+    /// <param name="addFaults">Schedules faults for the <see cref="Parts"/> or their client, "shop".</param>
+    /// <param name="customerEvery">The time between customers. Must be positive.</param>
+    /// <param name="deadline">How long a customer waits for the page.</param>
+    /// <returns>What each customer saw.</returns>
+    public static PageLog Open(
+        Func<Client, Func<string, Task<string>>> design, Action<Simulation> addFaults, TimeSpan customerEvery,
+        TimeSpan deadline)
     {
         ArgumentNullException.ThrowIfNull(design);
+        ArgumentNullException.ThrowIfNull(addFaults);
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(customerEvery, TimeSpan.Zero);
         var simulation = new Simulation(seed: 1, new SimulationOptions { Trace = false, Link = new() { Latency = Latency.LogNormal(TimeSpan.FromMilliseconds(10), 0.3) } });
         foreach (var part in Parts)
             simulation.AddNode(part, new Service());
-        Break(simulation);
         var log = new PageLog();
         simulation.AddClient("shop", async shop =>
         {
             var load = design(shop);
             var visits = new List<Task>();
-            for (; shop.Now < End; await shop.Delay(TimeSpan.FromSeconds(2)))
-                visits.Add(Visit(shop, load, log));
+            for (; shop.Now < End; await shop.Delay(customerEvery))
+                visits.Add(Visit(shop, load, deadline, log));
             await Task.WhenAll(visits);
         });
+        addFaults(simulation);
         simulation.Run();
         return log;
     }
@@ -77,7 +90,7 @@ public static class ProductPage
         });
     }
 
-    private static async Task Visit(Client shop, Func<string, Task<string>> load, PageLog log)
+    private static async Task Visit(Client shop, Func<string, Task<string>> load, TimeSpan deadline, PageLog log)
     {
         var start = shop.Now;
         string[]? shown;
@@ -90,7 +103,7 @@ public static class ProductPage
             shown = null;
         }
 
-        log.Add(start, shop.Now - start <= Timeout ? shown : null);
+        log.Add(start, shop.Now - start <= deadline ? shown : null);
     }
 
     private sealed class Service : IStateMachine
