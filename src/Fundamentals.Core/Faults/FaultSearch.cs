@@ -11,10 +11,15 @@ public sealed class FaultSearch
 {
     private readonly Func<Simulation, string?> _scenario;
     private readonly string _scenarioCode;
+    private readonly bool _returnsFailure;
     private readonly SortedDictionary<FaultKind, int> _exercised = [];
     private int _faultsBeforeShrinking;
 
-    private FaultSearch(Func<Simulation, string?> scenario, string code) => (_scenario, _scenarioCode) = (scenario, code);
+    private FaultSearch(Func<Simulation, string?> scenario, string code, bool returnsFailure)
+    {
+        _scenario = sim => scenario(sim) ?? (sim.Violation is null ? null : sim.Trace.Invariants!.Verdict);
+        (_scenarioCode, _returnsFailure) = (code, returnsFailure);
+    }
 
     /// <summary>Gets what went wrong, or null if every run passed.</summary>
     public string? Failure { get; private set; }
@@ -34,7 +39,7 @@ public sealed class FaultSearch
     /// <summary>Runs a scenario once without faults, and then with each seed's faults until it fails.</summary>
     /// <param name="scenario">
     /// Adds nodes and clients to the given simulation, runs it, and returns what went wrong, or null. An exception
-    /// counts as a failure. It must keep no state between calls.
+    /// counts as a failure, and so does a <see cref="Simulation.Violation"/>. It must keep no state between calls.
     /// </param>
     /// <param name="faults">
     /// Which faults to inject. Default: about ten of any kind but duplicates, spread over the length of the first run,
@@ -50,21 +55,32 @@ public sealed class FaultSearch
         [CallerArgumentExpression(nameof(scenario))] string scenarioCode = "Scenario")
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        ArgumentOutOfRangeException.ThrowIfLessThan(seeds, 1);
-        var search = new FaultSearch(scenario, scenarioCode);
-        var calm = search.Replay();
-        if (search.Failure is not null)
-            return search;
-        if (calm.EventCount <= 1 || calm.Trace.Nodes.Count < 2)
-        {
-            throw new ArgumentException(
-                "The scenario must add at least two nodes to the simulation that it's given, and then run it. "
-                + "Faults strike only nodes, so model a client that may crash or pause as a node.",
-                nameof(scenario));
-        }
+        return Search(scenario, faults, seeds, scenarioCode, returnsFailure: true);
+    }
 
-        search.TrySeeds(calm, faults ?? SpreadOver(calm.Now), seeds);
-        return search;
+    /// <summary>Searches for faults that cause what a scenario says must <see cref="Simulation.Never"/> happen.</summary>
+    /// <param name="scenario">
+    /// Adds nodes and clients to the given simulation, states its invariants and runs it. An exception counts as a
+    /// failure too. It must keep no state between calls.
+    /// </param>
+    /// <param name="faults">Which faults to inject. Default: about ten of any kind but duplicates.</param>
+    /// <param name="seeds">How many seeds to try, from 1 up. Must be positive. Default: 1,000.</param>
+    /// <param name="scenarioCode">How the regression test names the scenario. The compiler fills this in.</param>
+    /// <exception cref="ArgumentException">
+    /// The scenario doesn't run the simulation, has fewer than two nodes, or can't take the requested faults.
+    /// </exception>
+    public static FaultSearch Run(
+        Action<Simulation> scenario, NemesisOptions? faults = null, int seeds = 1000,
+        [CallerArgumentExpression(nameof(scenario))] string scenarioCode = "Scenario")
+    {
+        ArgumentNullException.ThrowIfNull(scenario);
+        return Search(RunScenario, faults, seeds, scenarioCode, returnsFailure: false);
+
+        string? RunScenario(Simulation sim)
+        {
+            scenario(sim);
+            return null;
+        }
     }
 
     /// <summary>Returns the source code of an xUnit test that fails until the bug is fixed.</summary>
@@ -74,16 +90,21 @@ public sealed class FaultSearch
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(name);
         var failure = Failure ?? throw new InvalidOperationException("No run failed, so there is nothing to reproduce.");
+        var (type, check) = _returnsFailure
+            ? ("Func<Simulation, string?>", "Assert.Null(scenario(sim));")
+            : ("Action<Simulation>", "scenario(sim);");
+        if (Trace.Invariants is not null)
+            check += "\n    Assert.Null(sim.Violation);";
         return $$"""
             [Fact]
             public void {{name}}()
             {
                 // Failed with: {{failure.ReplaceLineEndings(" ")}}
-                Func<Simulation, string?> scenario = {{_scenarioCode}};
+                {{type}} scenario = {{_scenarioCode}};
                 var schedule = {{Schedule.ToCode().Replace("\n", "\n    ", StringComparison.Ordinal)}};
                 var sim = new Simulation(seed: {{Seed}});
                 sim.At(TimeSpan.Zero, () => schedule.Install(sim));
-                Assert.Null(scenario(sim));
+                {{check}}
             }
             """;
     }
@@ -98,10 +119,32 @@ public sealed class FaultSearch
         var result = Failure is null
             ? $"No failure with seeds 1 to {Number((long)Seed)}."
             : $"Seed {Seed} fails: {Failure}\nIt needs {Schedule.Faults.Count} of its {_faultsBeforeShrinking} faults.";
+        if (Failure is null && !_returnsFailure && Trace.Invariants is null)
+            result += " The scenario never calls sim.Never, so only an exception could have failed it.";
         return $"{result}\nFaults exercised: {string.Join(", ", counts.DefaultIfEmpty("none"))}."
             + (missed.Length > 0 ? $" Never exercised: {missed}." : "");
 
         static string Number(long count) => count.ToString("N0", CultureInfo.InvariantCulture);
+    }
+
+    private static FaultSearch Search(
+        Func<Simulation, string?> scenario, NemesisOptions? faults, int seeds, string code, bool returnsFailure)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(seeds, 1);
+        var search = new FaultSearch(scenario, code, returnsFailure);
+        var calm = search.Replay();
+        if (search.Failure is not null)
+            return search;
+        if (calm.EventCount <= 1 || calm.Trace.Nodes.Count < 2)
+        {
+            throw new ArgumentException(
+                "The scenario must add at least two nodes to the simulation that it's given, and then run it. "
+                + "Faults strike only nodes, so model a client that may crash or pause as a node.",
+                nameof(scenario));
+        }
+
+        search.TrySeeds(calm, faults ?? SpreadOver(calm.Now), seeds);
+        return search;
     }
 
     private static NemesisOptions SpreadOver(TimeSpan length)

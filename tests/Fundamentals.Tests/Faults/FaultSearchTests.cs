@@ -23,6 +23,30 @@ public sealed class FaultSearchTests
     }
 
     [Fact]
+    public void Run_AScenarioThatStatesAnInvariant_ShrinksItsViolationAndTestsForIt()
+    {
+        FaultSearch[] searches =
+            [FaultSearch.Run(StateInvariant, Crashes), FaultSearch.Run(sim => { StateInvariant(sim); return null; }, Crashes)];
+
+        Assert.All(searches, search =>
+        {
+            Assert.Equal("Invariant broken: an ID repeats.", search.Failure);
+            Assert.Single(search.Schedule.Faults);
+            Assert.Contains("Assert.Null(sim.Violation);", search.ToTest());
+        });
+
+        static void StateInvariant(Simulation sim)
+        {
+            var failure = CountTwice(sim);
+            sim.Never("an ID repeats", () => failure is not null);
+        }
+    }
+
+    [Fact]
+    public void Run_AScenarioThatChecksNothing_SaysSo() =>
+        Assert.Contains("never calls sim.Never", $"{FaultSearch.Run(sim => { CountTwice(sim); }, Crashes, seeds: 2)}");
+
+    [Fact]
     public void Run_WithoutAFailure_SaysWhichFaultsNeverHappened()
     {
         var search = FaultSearch.Run(CountTwice, new() { Kinds = [FaultKind.Crash, FaultKind.Skew], MaxDown = 0 }, seeds: 20);
