@@ -121,53 +121,11 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
             await chapter.RunAsync(ListOutcomes));
     }
 
-    [Theory]
-    [InlineData("idempotencyKey: orderId", "idempotencyKey: null", "so it charges again", "recognizes the key")]
-    [InlineData("OrderState.Paid : OrderState.Canceled", "OrderState.Canceled : OrderState.Paid", "as Canceled", "as Paid")]
-    public async Task Recovery_WithABrokenCheckout_IsDrawnAsADisagreement(string rule, string broken, string shown, string gone)
-    {
-        await chapter.RunCellsAsync("draw");
-        await chapter.RunAsync(chapter.Source("checkout").Replace(rule, broken, StringComparison.Ordinal));
-
-        var picture = await chapter.RunAsync(chapter.Source("recovered"));
-
-        Assert.Contains(shown, picture);
-        Assert.Contains("provider disagree", picture);
-        Assert.DoesNotContain(gone, picture);
-    }
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task Modes_InThePartition_OversellOrTurnCustomersAway()
-    {
-        await chapter.RunCellsAsync("regions", "standard", "replicate", "protocols");
-
-        foreach (var mode in new[] { "Single database", "Three zones", "Raft" })
-            Assert.Matches(@"Partition +none +\d\d%", (await chapter.MoveAsync(("Replication", mode))).Text);
-        Assert.Matches(@"Partition +\d+ oversold units +100%", (await chapter.MoveAsync(("Replication", "CRDT"))).Text);
-    }
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task Zones_UnlikeOneDatabase_RideOutACrashButAreLostWithTheirRegion()
-    {
-        await chapter.RunCellsAsync("regions", "standard", "replicate", "payments", "region-loss");
-
-        var single = await chapter.MoveAsync(("Replication", "Single database"));
-        var zones = await chapter.MoveAsync(("Replication", "Three zones"));
-
-        Assert.Matches(@"ServerCrashes +none +8\d%", single.Text);
-        Assert.Matches(@"ServerCrashes +none +9[5-9]%", zones.Text);
-        Assert.False(zones.IsGoalMet);
-        Assert.Contains("A majority has the write in its log", zones.Text);
-        Assert.Contains("has the order, which is still pending", (await chapter.MoveAsync(("Replication", "Raft"))).Text);
-    }
-
     [Fact]
     [Trait("Runs", "InFull")]
     public async Task WholeShop_AfterAnyChoices_ShowsTheTotalsOfTheExercisesScorecard()
     {
-        await chapter.RunCellsAsync("regions", "replicate", "draw-shop", "shop-score");
+        await chapter.RunCellsAsync("replicate", "shop-score");
         var expected = await chapter.RunAsync("""
             var card = Scorecard.Of(ShopDesign.AllLocal with { Payments = ShopDesign.AllRaft.Payments });
             $"Whole shop +{card.Violations} +{card.Availability:0.0%} +{card.Cost.Total:0} EUR"
@@ -190,27 +148,29 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
             chapter.Source("partition").Replace("ShopService.Stock", "ShopService.Feed", StringComparison.Ordinal)));
     }
 
+    [Theory]
+    [InlineData("status", "FaultKind.Slow", "Invariant broken: a canceled order is charged.")]
+    [InlineData("status", "FaultKind.Crash, FaultKind.Partition, FaultKind.PartitionOneWay", "none")]
+    [InlineData("void", ".. Enum.GetValues<FaultKind>()", "none")]
+    public async Task Order_CanceledAfterATimeout_IsChargedOnlyIfASlowChargeIsNotVoided(
+        string onTimeout, string kinds, string failure) => Assert.Equal(failure, await chapter.RunAsync($$"""
+            FaultSearch.Run(sim => RunOrder(sim, new("{{onTimeout}}")), new()
+            {
+                Kinds = [{{kinds}}], Duration = 600.Milliseconds, MeanInterval = 50.Milliseconds,
+                MaxFaultDuration = 200.Milliseconds, MaxDuplicateDelay = {{(onTimeout == "void" ? 1 : 0)}}.Seconds,
+            }, seeds: {{Sweep.Of(3000, 300)}}).Failure ?? "none"
+            """));
+
     [Fact]
     [Trait("Runs", "InFull")]
-    public async Task WorstMoment_OfADoubleCharge_IsNotGreen()
+    public async Task Stock_WhenARegionIsLost_IsSafeOnlyWithRaft()
     {
-        const string Green = "#ccecdf";
-        await chapter.RunCellsAsync("standard");
+        await chapter.RunCellsAsync("standard", "replicate");
 
-        var svg = await chapter.RunAsync(
-            "ServiceRun.Of(ShopService.Payments, standard, ShopIncident.ServerCrashes).DrawWorstMoment().Svg");
-
-        Assert.Contains(">2 charges<", svg);
-        Assert.DoesNotMatch($"{Green}.*\\s*<text.*>2 charges<", svg);
-    }
-
-    [Fact]
-    public async Task Charge_OfAnOrderThatIsNeverSaved_IsDrawnAsHarm()
-    {
-        await chapter.RunCellsAsync("charge-first", "draw");
-
-        Assert.Contains("never saved", await chapter.RunAsync(chapter.Source("crash")));
-        Assert.DoesNotContain("never saved", await chapter.RunAsync("Draw(CheckoutRun.Of(ChargeThenRecord, 3))"));
+        Assert.Equal("Raft", await chapter.RunAsync("""
+            string.Join(", ", modes.Values.Where(mode =>
+                ServiceRun.Of(ShopService.Stock, Replicate(standard, mode), ShopIncident.RegionLoss).Violations == 0))
+            """));
     }
 
     private Task<string?> FindFailingSeedsAsync(int seeds, string keyLifetime) => chapter.RunAsync($$"""
@@ -226,7 +186,7 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
     {
         public override async ValueTask InitializeAsync()
         {
-            await RunCellsAsync("setup");
+            await RunCellsAsync("setup", "deadline-provider", "deadline-shop", "deadline-draw", "deadline-scenario");
             await RunAsync($"{UnstagedFaults.Cell}\n{FaultyShop}");
         }
     }

@@ -196,6 +196,11 @@ public sealed class ServiceRunTests
         ServiceRun.Of(Stock, new(AsyncFailover, ReadFrom.Leader), Partition).DrawWorstMoment().AltText);
 
     [Fact]
+    public void DrawWorstMoment_OfACrdtThatOversells_CountsEverySaleThatTheSellerLacks() => Assert.Matches(
+        @"(?s)has 12 copies.*One sale too many.*lon-db: 11 sold.*the 2 sales that lon-db hasn't seen",
+        ServiceRun.Of(Stock, new(Crdt, ReadFrom.LocalReplica) { Retries = 2 }, Partition).DrawWorstMoment().AltText);
+
+    [Fact]
     public void DrawWorstMoment_AfterAFailover_ShowsOnlyOneLeader() => Assert.Matches(
         @"(?s)\(1\)[^\n]*fra-db: leader.*\(2\)[^\n]*fra-db: lease expired[^;]*; lon-db: leader",
         ServiceRun.Of(Stock, new(AsyncFailover, ReadFrom.Leader), Partition).DrawWorstMoment().AltText);

@@ -102,8 +102,22 @@ internal sealed class MomentStory(Deployment shop, ShopAnomaly moment)
         }
 
         return moment.Kind == Never.Oversell && ReferenceEquals(request, moment.Requests[^1])
-            ? new(request.End, "One sale too many", $"{caption} But counting {Write}, the book was already sold out.")
+            ? new(request.End, "One sale too many", $"{caption} But counting {DescribeUnseenSales(request)}, the book was already sold out.")
             : new(request.End, heading, caption);
+    }
+
+    private string DescribeUnseenSales(CustomerRequest sale)
+    {
+        if (shop.Watch!.FirstHolder is not var (seller, known))
+            return "the earlier confirmations";
+        var unseen = shop.Requests.FindAll(other =>
+            other.Key == sale.Key && other.IsAcknowledged && other.End <= sale.End && !AddItem.Contains(known, other.Item!));
+        return unseen switch
+        {
+            [] => "the earlier confirmations",
+            [var only] => $"reservation {only.Item}",
+            _ => $"the {unseen.Count} sales that {seller} hasn't seen",
+        };
     }
 
     private IEnumerable<CaptionedMoment> FindDiscards() =>

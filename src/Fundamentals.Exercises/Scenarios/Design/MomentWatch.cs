@@ -15,6 +15,9 @@ internal sealed partial class MomentWatch(ShopAnomaly moment)
 
     public string? Item => moment.Requests[0].Item;
 
+    /// <summary>Gets the first replica that stored the last request's item, and the set that it then held.</summary>
+    public (string Node, string Set)? FirstHolder { get; private set; }
+
     public void Note(INode node, CustomerRequest request, string note)
     {
         if (moment.Requests.Any(request.IsSameAs))
@@ -38,6 +41,8 @@ internal sealed partial class MomentWatch(ShopAnomaly moment)
     {
         if (moment.Requests[0] is not { Item: { } item, Key: var key })
             return;
+        if (moment.Requests[^1].Item is { } last && contents.TryGetValue(key, out var set) && AddItem.Contains(set, last))
+            FirstHolder ??= (node.Name, set);
         var isHeld = AddItem.Contains(contents.GetValueOrDefault(key), item);
         if (isHeld ? _holders.Add(node.Name) : _holders.Remove(node.Name))
             node.Note(isHeld ? $"stores {item}" : $"loses {item}");
