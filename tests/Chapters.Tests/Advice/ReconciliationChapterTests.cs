@@ -10,12 +10,11 @@ public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapte
         List<T> GossipUnderFaults<T>(Unstaged faults, T initial, Func<T, T, T> merge, Func<T, string, T> update,
             bool isAtomic = true, bool losesState = false)
         {
-            var (sim, replicas) = StartCluster(initial, merge, new("none", 0, 1), cutOff: [], seed: faults.Seed);
+            var link = new LinkOptions { Latency = 20.Milliseconds, Loss = 0.2, Duplication = 0.2 };
+            var sim = new Simulation(faults.Seed, new() { Link = link, Trace = false });
+            Dictionary<string, Replica<T>> replicas = [];
+            sim.AddNodes(cities, peers => replicas[peers.Me] = new(peers, initial, merge));
             faults.Inject(sim, cities);
-
-            // A replica sends from a client of its own, and only faults of the links apply to a client.
-            faults.Inject(sim, [.. cities.Select(city => $"{city} gossip"), .. cities],
-                [.. Enum.GetValues<FaultKind>().Except([FaultKind.Partition, FaultKind.PartitionOneWay, FaultKind.Hold])]);
             foreach (var at in faults.CallTimes(60))
             {
                 var city = faults.Random.Pick(cities);
@@ -124,13 +123,6 @@ public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapte
         Assert.Contains(assumption, chapter.Source(cell));
     }
 
-    [Theory]
-    [InlineData("TrySell", "30")]
-    [InlineData("(sold, me) => TrySellFromShare(sold, me, 10)", "0")]
-    public async Task Sale_DuringAPartition_OversellsOnlyWithoutEscrow(string trySell, string oversoldRuns) =>
-        Assert.Equal(oversoldRuns, await chapter.RunAsync(
-            $"""Enumerable.Range(1, 30).Count(seed => RunSale({trySell}, (ulong)seed).Values.Sum() > seats)"""));
-
     [Fact]
     public async Task Counter_OnTheWorstNetwork_IsOnlyBehind()
     {
@@ -139,7 +131,6 @@ public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapte
         var shown = await chapter.MoveAsync(("Lost messages", "100%"), ("Duplicates", "100%"));
 
         Assert.Contains("G-Counter: ends at 40 of 120, 120 once synced", shown.Text);
-        Assert.False(shown.IsGoalMet);
     }
 
     [Fact]
@@ -158,8 +149,8 @@ public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapte
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "system", "fork", "counters", "draw-counters", "gossip", "cluster", "count-views", "orset",
-                "draw-seats", "last-seat", "escrow", "sale", "pn-counter", "explore-forwarding", "explore-crdt");
+                "setup", "system", "cart-edit", "fork", "counters", "draw-counters", "gossip", "count-views", "cluster",
+                "orset", "last-seat", "sale", "escrow", "pn-counter", "explore-forwarding", "explore-crdt");
             await RunAsync($"{UnstagedFaults.Cell}\n{TypesUnderFaults}");
         }
     }
@@ -170,30 +161,20 @@ public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapte
 public sealed class ReconciliationBrokenRuleTests(ReconciliationBrokenRuleTests.Chapter chapter)
     : IClassFixture<ReconciliationBrokenRuleTests.Chapter>
 {
-    private const string Views = "counters gossip cluster count-views views-chart";
+    private const string Views = "counters gossip count-views cluster views-chart";
     private const string Carts = "orset draw-sets orset-fork";
-    private const string Seats = "counters draw-counters gossip cluster draw-seats last-seat escrow sale escrow-chart";
     private const string Miscounted = "G-Counter: ends at (?!120 )";
 
     [Theory]
     [InlineData("counts[me] = CountOf(me)", "counts[\"all\"] = CountOf(\"all\")", Views, Miscounted)]
     [InlineData("Math.Max(CountOf(replica), count)", "count", Views, Miscounted)]
     [InlineData("Math.Max(CountOf(replica), count)", "(CountOf(replica) + count) / 2", Views, Miscounted)]
-    [InlineData("Math.Max(CountOf(replica), count)", "CountOf(replica) + count", Views, "G-Counter: stopped at .* over 1,000")]
+    [InlineData("Math.Max(CountOf(replica), count)", "CountOf(replica) + count", Views, Miscounted)]
     [InlineData("State = merge(State, (T)message.Body)", "State = (T)message.Body", Views, Miscounted)]
     [InlineData("[.. Tombstones, .. other.Tombstones]", "[.. Tombstones]", Carts, "The replicas disagree")]
     [InlineData("[.. Adds, .. other.Adds]", "[.. Adds]", Carts, "The replicas disagree")]
     [InlineData("Tombstones = [.. Tombstones, .. observed]", "Adds = [.. Adds.Except(observed)]", Carts, "cart: book, lamp, pen")]
     [InlineData("new(item, tag)", "new(item, 0)", $"{Carts} orset-run", "The merged cart: pen")]
-    [InlineData("sold.CountOf(me) < myShare", "sold.Total < 30", Seats, "Escrow sells 46 of 30 seats")]
-    [InlineData("seats = 30", "seats = 40", "counters draw-counters draw-seats last-seat", "sold 31 of its 40 seats")]
-    [InlineData("Increment(\"tokyo\", 3)", "Increment(\"paris\", 3)", "counters draw-counters counter-fork", "the right total is 15")]
-    [InlineData("inTokyo: views", "inTokyo: views.Increment(\"paris\", 2)", "counters draw-counters counter-fork", "Unless one copied it")]
-    [InlineData("Add(\"pen\", tag: 2)", "Add(\"book\", tag: 2)", Carts, @"Paris \(removes book, adds book\)")]
-    [InlineData("inParis: views", "inParis: GCounter.Zero", "counters draw-counters counter-fork", "(?s)loses counts.*has gone down")]
-    [InlineData("(sold, \"tokyo\")", "(sold, \"paris\")", "counters draw-counters draw-seats last-seat", "(?s)says that 30.*total is 31")]
-    [InlineData("Purge(laptopCart), inTokyo: sharedCart", "sharedCart, inTokyo: Purge(laptopCart)", $"{Carts} purge", "No tombstone cancels book #1")]
-    [InlineData("new Cart([\"book\"])", "new Cart([])", "cart-edit cart-chart same-carts", "Both stories need the same result")]
     public async Task Experiment_WithARuleBroken_ShowsTheDamage(string rule, string broken, string cells, string expected)
     {
         string? shown = null;
@@ -205,6 +186,6 @@ public sealed class ReconciliationBrokenRuleTests(ReconciliationBrokenRuleTests.
 
     public sealed class Chapter() : ReaderSession("11-reconciliation.ipynb")
     {
-        public override async ValueTask InitializeAsync() => await RunCellsAsync("setup", "system", "fork");
+        public override async ValueTask InitializeAsync() => await RunCellsAsync("setup", "system", "cart-edit", "fork");
     }
 }

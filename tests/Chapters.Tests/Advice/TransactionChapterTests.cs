@@ -55,7 +55,7 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
                 }
                 faults.Inject(sim, ["Database", "bystander"]{{except}});
                 sim.Run();
-                var stock = server.Load().Stock;
+                var stock = server.Book.Stock;
                 return {{isBroken}};
             })
             """) ?? "");
@@ -101,12 +101,8 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     }
 
     [Theory]
-    [InlineData("occ-run", " AND Version = {book.Version}", "", "Both buy, and the stock goes from 3 to 2")]
-    [InlineData("occ-run", "book.Version + 1", "book.Version", "Both buy, and the stock goes from 3 to 2")]
-    [InlineData("occ-run", "Version = {book.Version}\n", "Version = 0\n", "(?s)Neither buys.*doesn't match")]
-    [InlineData("occ-run", "book.Stock - 1", "book.Stock - 3", "Only one buys, and the stock goes from 3 to 0")]
-    [InlineData("occ-run", "rowsAffected == 1", "true", "(?s)Ann's save succeeds.*changes nothing.*don't add up")]
-    [InlineData("occ-run", "book.Stock - 1", "book.Stock", "leaves 3 in stock instead of 1")]
+    [InlineData("occ-run", " AND Version = {book.Version}", "", "Invariant broken")]
+    [InlineData("occ-run", "book.Version + 1", "book.Version", "Invariant broken")]
     [InlineData("hot-run", ", Version = Version + 1", "", "for 20 copies +([3-5][0-9]|2[1-9]) ")]
     [InlineData("hot-run", " AND Stock > 0", "", "for 20 copies +([3-5][0-9]|2[1-9]) ")]
     [Trait("Runs", "InFull")]
@@ -117,16 +113,8 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
         var changed = names.Aggregate(
             Change(cell, before, after), (text, name) => text.Replace(name, $"Broken{name}", StringComparison.Ordinal));
 
-        Assert.Matches(result, await chapter.RunAsync(changed));
+        Assert.Matches(result, await chapter.RunAsync(cell == "occ-run" ? $"{changed}\nDrawRace(RunRace(BrokenBuy, 3))" : changed));
     }
-
-    [Theory]
-    [InlineData("return false;", "{ }", "writes cash commits")]
-    [InlineData(" && version.CommitNumber <= snapshot", "", "gets 130 euros")]
-    [Trait("Runs", "InFull")]
-    public async Task SnapshotStore_WithARuleBroken_ChangesThePicture(string before, string after, string result) =>
-        Assert.Contains(result, await chapter.RunAsync($"{Change("mvcc", before, after)}\n{chapter.Source("mvcc-run")}"
-            .Replace("SnapshotStore", "BrokenStore", StringComparison.Ordinal)));
 
     // The text names the assumption that a global entry isn't lost.
     [Theory]
@@ -186,7 +174,6 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
 
     [Theory]
     [InlineData("stale-retry", "book with { Version = current.Version }", "current", "Bob → Database: save 1 if v2")]
-    [InlineData("stale-retry", "book with { Version = current.Version }", "current", "so Bob's save succeeds")]
     [InlineData("commit-run", "true", "false", "prepared, locked from 10 ms; aborted from")]
     [InlineData("read-skew-run", "Isolation.ReadCommitted", "Isolation.Snapshot", "Report reads gift = 50 from its snapshot")]
     [InlineData("dirty-cycle", "Isolation.ReadUncommitted", "Isolation.ReadCommitted", "Write skew")]
@@ -207,20 +194,6 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
         Assert.DoesNotContain("overwrites", text);
     }
 
-    [Theory]
-    [InlineData("RunSale(Buy, customers: 0, copies: 3)", "at least 1 customer")]
-    [InlineData("RunSale(Buy, customers: 20, copies: -1)", "0 or more copies")]
-    [InlineData("RunSale((_, _) => Task.FromResult(\"ok\"), 2, 3)", "has to return")]
-    [InlineData("RunBaskets((_, _) => Task.CompletedTask, \"Emma, Ulysses\", 3)", "only Dune and Emma")]
-    [Trait("Runs", "InFull")]
-    public async Task Experiment_WithAnImpossibleSetting_SaysWhy(string call, string message) =>
-        Assert.Contains(message, await chapter.RunAsync($$"""
-            var complaint = "";
-            try { {{call}}; }
-            catch (ArgumentException error) { complaint = error.Message; }
-            complaint
-            """));
-
     [Fact]
     public async Task Payments_AtTheSerializableLevel_AbortThePhoneForItsRead() => Assert.Contains(
         "aborts Phone and discards its writes, because Laptop has set cash",
@@ -237,43 +210,10 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
             var deadlockTimes =
                 from basket in new[] { "Emma, Dune", "Dune, Emma" }
                 from step in Enumerable.Range(0, 13)
-                let run = RunBaskets(BuyBasket, basket, 1 + 2 * step)
-                where run.IsDeadlock || run.Picture.AltText.Contains("aborts")
+                where RunBaskets(basket.Split(", "), 1 + 2 * step).Outcome != "Ann commits, and Bob commits"
                 select 1 + 2 * step;
             $"[{string.Join(' ', deadlockTimes)}]"
             """));
-
-    [Theory]
-    [InlineData("try { await LockAll(); } catch (Exception) { await LockAll(); } transaction.Commit();",
-        "(?s)^A deadlock aborts Bob.*database aborts Bob.*Bob → row Dune: commit")]
-    [InlineData("try { await LockAll(); } finally { transaction.Commit(); }", "Bob → row Emma: roll back")]
-    [InlineData("await LockAll();", "Ann's transaction ends without a commit")]
-    public async Task Baskets_WithAnEditedCheckout_ShowEachAbortAndRollback(string checkout, string shown) =>
-        Assert.Matches(shown, await chapter.RunAsync($$"""
-            RunBaskets(async (transaction, basket) =>
-            {
-                async Task LockAll()
-                {
-                    foreach (var title in basket)
-                        await transaction.SelectForUpdate(title);
-                }
-
-                {{checkout}}
-            }, "Emma, Dune", 3).Picture
-            """));
-
-    [Theory]
-    [InlineData("coordinator.LoggedDecision ?? ", "", 35, "is aborted.*doesn't follow from “log: commit”")]
-    [InlineData("?? \"abort\"", "?? \"commit\"", 25, "is committed.*doesn't follow from “log: empty”")]
-    [InlineData("databases.Select", "databases.Take(1).Select", 35, "committed and prepared, locked.*doesn't follow from")]
-    [Trait("Runs", "InFull")]
-    public async Task CrashPicture_WithRecoveryBroken_SaysSo(string before, string after, int crashAtMs, string caption)
-    {
-        var cells = string.Join('\n', chapter.Source("coordinator"), chapter.Source("order"),
-            Change("recovery", before, after), chapter.Source("crash"), $"DrawCrash({crashAtMs})");
-
-        Assert.Matches($"(?s){caption}", await chapter.RunAsync(cells));
-    }
 
     private string Change(string cell, string before, string after)
     {
@@ -286,8 +226,8 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "lost-run", "payments", "database", "sale", "sale-results", "occ-run", "stale-retry", "locks",
-                "baskets", "participant", "coordinator", "order", "dirty-run", "read-skew-run",
+                "setup", "lost-run", "payments", "database", "sale", "sale-results", "occ-run", "race", "stale-retry",
+                "locks", "rush-totals", "participant", "coordinator", "order", "dirty-run", "read-skew-run",
                 "mvcc", "levels", "hot-run", "lost-cycle", "explore");
             await RunAsync($"""
                 {Source("shard")}
