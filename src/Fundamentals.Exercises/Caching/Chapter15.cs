@@ -1,3 +1,5 @@
+using Fundamentals.Simulator;
+
 namespace Fundamentals.Exercises;
 
 /// <summary>The exercises of chapter 15, caching.</summary>
@@ -23,8 +25,15 @@ public static class Chapter15
     public static Exercise<Func<double, double, int, int, double>> ColdCacheLoad { get; } =
         Exercises.ColdCacheLoad.Make();
 
+    /// <summary>
+    /// Gets exercise 15.4. <c>AddFaults(sim)</c> schedules faults that leave a stale price in a cache whose
+    /// writer removes the entry twice.
+    /// </summary>
+    public static Exercise<Action<Simulation>> BreakDoubleDelete { get; } = Exercises.BreakDoubleDelete.Make();
+
     /// <summary>Gets all exercises, in order.</summary>
-    public static IReadOnlyList<Exercise> All { get; } = [RequestCoalescing, CacheLeases, ColdCacheLoad];
+    public static IReadOnlyList<Exercise> All { get; } =
+        [RequestCoalescing, CacheLeases, ColdCacheLoad, BreakDoubleDelete];
 
     /// <summary>Gets which of them are solved, according to the progress file in the current folder.</summary>
     public static ChapterProgress Progress => ChapterProgress.Of("Chapter 15, caching", All, ProgressFile.Here);

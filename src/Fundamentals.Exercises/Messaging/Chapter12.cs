@@ -1,4 +1,5 @@
 using Fundamentals.Integrations;
+using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises;
 
@@ -32,8 +33,15 @@ public static partial class Chapter12
     /// </summary>
     public static Exercise<Action<Worker, string>> CrashSafeConsumer { get; } = Exercises.CrashSafeConsumer.Make();
 
+    /// <summary>
+    /// Gets exercise 12.5. <c>AddFaults(sim)</c> schedules faults that get Ann charged twice by a consumer
+    /// that checks for duplicates with a query.
+    /// </summary>
+    public static Exercise<Action<Simulation>> BreakDuplicateCheck { get; } = Exercises.BreakDuplicateCheck.Make();
+
     /// <summary>Gets all exercises, in order.</summary>
-    public static IReadOnlyList<Exercise> All { get; } = [IdempotencyKeys, Resequencer, SagaOrchestrator, CrashSafeConsumer];
+    public static IReadOnlyList<Exercise> All { get; } =
+        [IdempotencyKeys, Resequencer, SagaOrchestrator, CrashSafeConsumer, BreakDuplicateCheck];
 
     /// <summary>Gets which of them are solved, according to the progress file in the current folder.</summary>
     public static ChapterProgress Progress => ChapterProgress.Of("Chapter 12, messaging", All, ProgressFile.Here);

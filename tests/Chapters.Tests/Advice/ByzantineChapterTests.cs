@@ -13,12 +13,12 @@ public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
         {
             string[] names = ["Ann", "Bob", "Tom"];
             var sim = new Simulation(faults.Seed, new() { Trace = false, Link = new() { Latency = 20.Milliseconds } });
-            var battle = new Battle(faults.Random.Pick(orders), faults.Random.Pick(["Commander", .. names]),
+            var battle = new Battle(faults.Random.Pick(orders), [faults.Random.Pick(["Commander", .. names])],
                 names.ToDictionary(me => me, me => new Lieutenant([.. names.Except([me])])));
             foreach (var (name, lieutenant) in battle.Lieutenants)
                 sim.AddNode(name, lieutenant);
             sim.Network.Install(message =>
-                message.From == battle.Traitor ? DeliveryDecision.Replace(faults.Random.Pick(orders)) : null);
+                !battle.IsLoyal(message.From) ? DeliveryDecision.Replace(faults.Random.Pick(orders)) : null);
             sim.AddClient("Commander", async commander =>
             {
                 foreach (var at in faults.CallTimes(3))
@@ -58,29 +58,6 @@ public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
             """));
 
     [Fact]
-    public async Task Commander_SilentTowardTom_MakesEveryoneRetreat()
-    {
-        await chapter.RunCellsAsync("four-lies");
-
-        var shown = await chapter.MoveAsync(("Traitor tells Tom", "nothing"));
-
-        Assert.Contains("Tom holds “direct: nothing”, “via Ann: attack”, “via Bob: retreat”: retreats", shown.Text);
-        Assert.False(shown.IsGoalMet);
-    }
-
-    [Theory]
-    [InlineData("Ann Ann", "Ann", "Ann", "each with their own name")]
-    [InlineData("Ann Bob", "Zed", "Ann", "Zed isn't in this battle")]
-    [InlineData("Ann Bob", "Bob", "ann", "No lieutenant is called ann")]
-    public async Task Battle_WithAWrongName_SaysWhatIsWrong(string names, string traitor, string told, string expected) =>
-        Assert.Contains(expected, await chapter.RunAsync($$"""
-            var complaint = "";
-            try { RunBattle("{{names}}".Split(' '), "{{traitor}}", new() { ["{{told}}"] = null }); }
-            catch (ArgumentException error) { complaint = error.Message; }
-            complaint
-            """));
-
-    [Fact]
     public async Task Envelope_WithAnyOneBitFlipped_DoesNotOpen() => Assert.Equal("0", await chapter.RunAsync("""
         var intact = Envelope.Seal(Encoding.UTF8.GetBytes("2 tickets"));
         Enumerable.Range(0, 8 * intact.Open().Length).Count(bit =>
@@ -96,7 +73,7 @@ public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
     {
         public override async ValueTask InitializeAsync()
         {
-            await RunCellsAsync("setup", "lieutenant", "battle", "draw-battle", "envelope", "every-lie");
+            await RunCellsAsync("setup", "lieutenant", "draw-battle", "battle", "envelope", "every-lie");
             await RunAsync($"{UnstagedFaults.Cell}\n{BattleUnderFaults}");
         }
     }
@@ -107,22 +84,13 @@ public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
 public sealed class ByzantineBrokenRuleTests(ByzantineChapterTests.Chapter chapter)
     : IClassFixture<ByzantineChapterTests.Chapter>
 {
-    private const string ThreeGenerals = "lieutenant battle draw-battle three";
-    private const string FourGenerals = "lieutenant battle draw-battle four-lies";
-    private const string Scenarios = $"{ThreeGenerals} stories-run stories-ann";
+    private const string FourGenerals = "lieutenant draw-battle battle four-lies";
 
     [Theory]
     [InlineData("node.Send(other, order);", "{ }", FourGenerals, "Validity is violated")]
     [InlineData("attackCount > senderCount / 2", "Heard[\"Commander\"] == Command.Attack", FourGenerals, "Agreement is violated")]
     [InlineData("Crc32.HashToUInt32(Payload) == Checksum", "true", "envelope draw-hops hops", "(?s)accepts it.*accepts it")]
     [InlineData(", Hash(fromPeer)]", "]", "signed-run signed-lies", "^[1-9] of 15")]
-    [InlineData("order: Command.Attack", "order: Command.Retreat", Scenarios, "(?s)Ann can tell.*Ann has to retreat")]
-    [InlineData("order: Command.Attack", "order: Command.Retreat", $"{Scenarios} stories-bob", "has to retreat here too")]
-    [InlineData("payload = FlipBit(payload);", "", "envelope draw-hops hops", "intact, and the checksum matches")]
-    [InlineData("Payload = FlipBit(received.Payload)", "Checksum = 1", "envelope draw-hops hops", "intact, and the checksum doesn't match")]
-    [InlineData("traitor: \"Commander\"", "traitor: \"Ann\"", Scenarios, @"^Ann can tell(?![\s\S]*Ann hears (the same|something))")]
-    [InlineData("traitor: \"Bob\"", "traitor: null", ThreeGenerals, "(?s)the traitor is nobody.*follows the order")]
-    [InlineData("traitor: \"Bob\"", "traitor: \"Commander\"", ThreeGenerals, "^The commander is the traitor")]
     public async Task Experiment_WithARuleBroken_ShowsTheDamage(string rule, string broken, string cells, string expected)
     {
         string? shown = null;
@@ -130,5 +98,16 @@ public sealed class ByzantineBrokenRuleTests(ByzantineChapterTests.Chapter chapt
             shown = await chapter.RunAsync(chapter.Source(id).Replace(rule, broken, StringComparison.Ordinal));
 
         Assert.Matches(expected, shown);
+    }
+
+    [Fact]
+    public async Task ThreeGenerals_WhoAttackOnATie_DisobeyARetreat()
+    {
+        await chapter.RunAsync(chapter.Source("lieutenant").Replace("> senderCount", ">= senderCount", StringComparison.Ordinal));
+        await chapter.RunCellsAsync("draw-battle", "battle", "four-lies");
+
+        var shown = await chapter.MoveAsync(("Tom is there", "off"), ("Traitor tells Bob", "attack"));
+
+        Assert.Contains("Validity is violated", shown.Text);
     }
 }

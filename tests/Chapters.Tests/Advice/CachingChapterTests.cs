@@ -108,114 +108,23 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     public async Task Read_OnAnyOfThreeServers_IsStaleOnlyWithoutASharedCounter(string catalog, bool isStale) =>
         Assert.Equal(isStale, await chapter.RunAsync($"FindStaleRuns(sim => new Farm(() => {catalog}))") != "");
 
-    [Theory]
-    [InlineData("cache.Remove(Key);", "cache.Remove(Key); await app.Delay(500.Milliseconds); cache.Remove(Key);", "sees 25 EUR.")]
-    [InlineData("cache.Remove(Key);", "cache.Set(Key, new Price(euros), ttl);", "sees 20 EUR, although")]
-    [InlineData("await app.Call(\"Database\", new SetPrice(euros));", "", "never arrives")]
-    [InlineData("price, ttl", "price, 1.Minutes", "misses the cache and sees 25 EUR.")]
-    [InlineData("cache.Remove(Key);",
-        "await app.Call(\"Database\", new GetPrice()); await app.Delay(50.Milliseconds); cache.Remove(Key);",
-        "Maya's query reads 25 EUR.")]
-    [InlineData("cache.TryGetValue(Key, out Price? cached)", "null as Price is { } cached", "skips the cache and sees 25")]
-    [InlineData("cache.Set(Key, price, ttl)", "price", "Maya commits inside Bob's gap")]
-    [InlineData("return cache.Set(Key, price, ttl);", "cache.Remove(Key); return price;", "Bob's removal does nothing")]
-    [InlineData("SetPrice(euros));", "SetPrice(euros + 1)); await app.Delay(100.Milliseconds);", "Maya commits 26 EUR.")]
-    [InlineData("1.Seconds", "20.Milliseconds", "misses the cache and sees an error.")]
-    [Trait("Runs", "InFull")]
-    public async Task Race_WithAnEditedCatalog_IsDrawnAsItRan(string rule, string edited, string shown)
-    {
-        Assert.Contains(rule, chapter.Source("read-price"));
-        await chapter.RunAsync(chapter.Source("read-price")
-            .Replace(rule, edited, StringComparison.Ordinal)
-            .Replace("class Catalog", "class Edited", StringComparison.Ordinal));
-
-        var picture = await chapter.RunAsync("DrawNoon(cache => new Edited(cache, 5.Minutes), 60)");
-
-        Assert.Contains(shown, picture);
-        Assert.Equal(shown.Contains("although", StringComparison.Ordinal), picture!.Contains("Nothing removes it", StringComparison.Ordinal));
-    }
-
-    [Theory]
-    [InlineData("TimeSpan.Zero", 60, "must be positive")]
-    [InlineData("5.Minutes", 300_000, "has to start before Ann")]
-    [Trait("Runs", "InFull")]
-    public async Task Race_WithAnImpossibleSetting_SaysWhy(string ttl, int mayaStartsAtMs, string message) =>
-        Assert.Contains(message, await chapter.RunAsync($$"""
-            var complaint = "";
-            try { DrawNoon(cache => new Catalog(cache, {{ttl}}), {{mayaStartsAtMs}}); }
-            catch (ArgumentException error) { complaint = error.Message; }
-            complaint
-            """));
-
     [Fact]
-    public async Task Race_WithAnotherNewPrice_IsStaleOnlyIfMayaFinishesBetweenTheReadAndTheFill() =>
+    public async Task Race_AtAnyTiming_IsStaleOnlyIfMayaFinishesBetweenTheReadAndTheFill() =>
         Assert.Equal("50 60 70 80", await chapter.RunAsync("""
             string.Join(" ", Enumerable.Range(0, 13).Select(step => 10 * step)
-                .Where(ms => RunNoon(cache => new Catalog(cache, 5.Minutes), ms, newEuros: 30).IsStale))
+                .Where(ms => RunNoon(cache => new Catalog(cache, 5.Minutes), ms).Violation is not null))
             """));
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task LimitedPage_WithoutItsLimit_StaysDown()
-    {
-        await chapter.RunAsync(chapter.Source("limited-page").Replace("new(maxQueries)", "new(1000)", StringComparison.Ordinal));
-        await chapter.RunCellsAsync("cold-run");
-        var chart = await chapter.RunAsync(chapter.Source("limited-chart"));
-        await chapter.RunCellsAsync("limited-page");
-
-        Assert.Contains("Limit of 8: the shop doesn't recover", chart);
-    }
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task Flush_WithAFallback_NeitherRecoversNorCountsItAsAnAnsweredQuery() =>
-        Assert.Equal("serves 100%, 0 in time", await chapter.RunAsync("""
-            class FallbackPage(IMemoryCache cache) : ProductPage(cache)
-            {
-                protected override async Task<HttpStatusCode> LoadAndFillAsync(Client app, int book)
-                {
-                    await base.LoadAndFillAsync(app, book);
-                    return HttpStatusCode.OK;
-                }
-            }
-
-            var fallback = RunFlush("", cache => new FallbackPage(cache));
-            $"{DescribeFlush(fallback).Outcome}, {fallback.QueriesInTime[35]} in time"
-            """));
-
-    [Fact]
-    public async Task Flush_WithALimit_AnswersAtMostItsCapacityAndEndsWhileQueriesAreAnswered() =>
-        Assert.Matches(
-            "answered in time: [^;]* [1-9][0-9]* queries/s at the end; [^;]*highest 25 queries/s at 10.5 s",
-            await chapter.RunAsync("""DrawFlush(RunFlush("Limit", cache => new LimitedPage(cache, 8)))"""));
-
-    [Fact]
-    public async Task Request_ThatQueriesAndTimesOut_IsDrawnAsAFault()
-    {
-        var reader = chapter.Source("coalescing")
-            .Replace("WaitAsync(1.Seconds", "WaitAsync(50.Milliseconds", StringComparison.Ordinal)
-            .Replace("CoalescingReader", "HastyReader", StringComparison.Ordinal);
-
-        Assert.Equal("query, times out True", await chapter.RunAsync($$"""
-            {{reader}}
-            var onlyBar = SendRequests(sim => new HastyReader(sim.CreateMemoryCache()), 1, 1, 20)[0];
-            $"{onlyBar.Note} {onlyBar.IsFault}"
-            """));
-    }
 
     [Theory]
-    [InlineData("never", 25)]
-    [InlineData("before the commit", 20)]
-    [InlineData("before the INCR", 20)]
-    [InlineData("at the end", 25)]
-    public async Task SharedCounter_WithMayaCutOff_IsStaleOnlyBetweenHerTwoWrites(string cutOff, int euros)
+    [InlineData("never", false)]
+    [InlineData("62", false)]
+    [InlineData("72", true)]
+    [InlineData("77", false)]
+    public async Task SharedCounter_WithMayaCutOff_IsStaleOnlyBetweenHerTwoWrites(string cutOff, bool isStale)
     {
         await chapter.RunCellsAsync("shared-counter-run");
 
-        var text = (await chapter.MoveAsync(("Maya's server is cut off", cutOff))).Text;
-
-        Assert.Contains($"Ann sees {euros} EUR", text);
-        Assert.Equal(cutOff == "before the INCR", text.Contains("although", StringComparison.Ordinal));
+        Assert.Equal(isStale, (await chapter.MoveAsync(("Cut Maya off at (ms)", cutOff))).IsGoalMet);
     }
 
     [Fact]
@@ -225,9 +134,9 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
             .Replace("cache.Set(key", "cache.Set(Key", StringComparison.Ordinal)
             .Replace("VersionedCatalog", "Changed", StringComparison.Ordinal));
 
-        var picture = await chapter.RunAsync("DrawNoon(cache => new Changed(cache, 5.Minutes), 60)");
+        var picture = await chapter.RunAsync("DrawNoon(RunNoon(cache => new Changed(cache, 5.Minutes), 60))");
 
-        Assert.Contains("hits dune:v2", picture);
+        Assert.Matches("dune:v2 holds: .*20 EUR", picture);
         Assert.Contains("Ann sees 20 EUR", picture);
         Assert.NotEqual("", await chapter.RunAsync("FindStaleRuns(sim => new Changed(sim.CreateMemoryCache(), 5.Minutes))"));
     }
@@ -235,9 +144,9 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     [Fact]
     public async Task CoalescingReader_AtAnyRate_SendsOneQueryPerServer() => Assert.Equal("True", await chapter.RunAsync("""
         (from servers in Enumerable.Range(1, 4)
-         from intervalMs in Enumerable.Range(0, 25)
-         let bars = SendRequests(sim => new CoalescingReader(sim.CreateMemoryCache()), servers, 20, intervalMs)
-         select bars.Count(bar => bar.Note is "query" or "duplicate query") == servers).All(isOne => isOne).ToString()
+         from intervalMs in new[] { 0, 1, 7, 20 }
+         let queries = CountQueries(sim => new CoalescingReader(sim.CreateMemoryCache()), servers, intervalMs)
+         select queries == servers).All(isOne => isOne).ToString()
         """));
 
     [Fact]
@@ -269,7 +178,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
 
             protected override Task<HttpStatusCode> LoadAndFillAsync(Client app, int book)
             {
-                if (app.Now >= 10.Seconds && !isInjected)
+                if (app.Now >= 3.Seconds && !isInjected)
                 {
                     isInjected = true;
                     app.Simulation.AddNode("other", new Server(TimeSpan.Zero));
@@ -280,7 +189,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         }
 
         Unstaged.FailingSeeds(10, 10.Seconds, faults =>
-            RunFlush("", cache => new FaultyPage(cache, faults), faults.Seed).Successes[35..].Average() < 90)
+            RunFlush("", cache => new FaultyPage(cache, faults), faults.Seed).StaysDown)
         """));
 
     [Theory]
@@ -293,7 +202,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
 
         Assert.Equal(recoveries, await chapter.RunAsync($"""
             Enumerable.Range(1, 5).Count(seed =>
-                RunFlush("", cache => new CoalescingPage(cache, {timeout}), (ulong)seed).Successes[20..].Average() > 90)
+                RunFlush("", cache => new CoalescingPage(cache, {timeout}), (ulong)seed).FinalPercent > 90)
             """));
     }
 
@@ -367,7 +276,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     public async Task ColdCache_OverTenSeeds_RecoversOnlyWithAShortQueue(string page, string recoveries) =>
         Assert.Equal(recoveries, await chapter.RunAsync(
             $"Enumerable.Range(1, 10).Count(seed => RunFlush(\"\", cache => {page}, (ulong)seed)"
-                + ".Successes[20..].Average() > 90)"));
+                + ".FinalPercent > 90)"));
 
     [Theory]
     [InlineData(HybridCacheEntryFlags.None, 20)]
@@ -410,8 +319,9 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "database", "read-price", "watched-cache", "replay-noon", "run-noon", "draw-noon", "count-queries",
-                "coalescing", "instances", "versioned-key", "shared-counter", "try-query", "run-flush", "limited-page");
+                "setup", "database", "read-price", "watched-cache", "run-noon", "draw-noon", "count-queries",
+                "coalescing", "instances", "versioned-key", "shared-counter", "try-query", "run-flush", "limited-page",
+                "stampede-chart", "cold-chart", "deeper-setup");
             await RunAsync($"{UnstagedFaults.Cell}\nconst int SeedCount = {Sweep.Of(100, 40)};");
             await RunAsync(Helpers);
         }

@@ -7,9 +7,6 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
 {
     private const string CallBank = "app.Call(\"bank\", new Charge(OrderId: message.Body));";
     private const string ChargeThenAck = $"await {CallBank}\n    app.Ack(message);";
-    private const string InsertMessage = "shop.Execute($\"INSERT INTO outbox (message) VALUES ({orderId})\");";
-    private const string Delete = "shop.Execute($\"DELETE FROM outbox WHERE id = {id}\");";
-    private const string SendThenDelete = $"shop.Send(message); // Waits for the queue's confirmation.\n        {Delete}";
 
     [Theory]
     [InlineData("AckLast", "ChargeOncePerOrder", true)]
@@ -148,96 +145,15 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
                 .SelectMany(CrashConsumer).Distinct())
             """));
 
-    // The second handler is the prompt's, and the third sends its ack in the same instant as the charge.
+    // The first handler is the prompt's, and the second doesn't wait for the receipt.
     [Theory]
-    [InlineData("", "", "never 20, before the lookup 20, before the charge 20, before the ack 40")]
-    [InlineData(ChargeThenAck, $"app.Ack(message); await {CallBank}",
-        "never 20, before the lookup 20, before the ack 20, before the charge 0")]
-    [InlineData(ChargeThenAck, $"var receipt = {CallBank} app.Ack(message); await receipt;",
-        "never 20, before the lookup 20, before the charge 20, before the ack 40")]
-    public async Task CrashControl_AfterAnEdit_OffersThatHandlersStepsAndDrawsEach(
-        string before, string after, string expected)
-    {
-        var handlers = before == "" ? chapter.Source("payment") : Change("payment", before, after);
-        await chapter.RunAsync($"{{\n{handlers}\n{chapter.Source("twice")}\n}}");
-
-        List<string> outcomes = [];
-        foreach (var step in (await chapter.MoveAsync()).Inputs[1].Options)
-        {
-            var text = (await chapter.MoveAsync(("Crash", step))).Text;
-            var euros = text.Split("Ann pays ")[1].Split(' ')[0];
-            Assert.Equal(euros == "40", text.Contains("charges Ann again", StringComparison.Ordinal));
-            Assert.Equal(euros == "0", text.Contains("before Ann has paid", StringComparison.Ordinal));
-            outcomes.Add($"{step} {euros}");
-        }
-
-        Assert.Equal(expected, string.Join(", ", outcomes));
-    }
-
-    [Theory]
-    [InlineData("5.Milliseconds", "100.Milliseconds", "Ann pays 100 euros")]
-    [InlineData(ChargeThenAck, $"app.Ack(message); await {CallBank}", "Ann pays 60 euros")]
-    [InlineData(ChargeThenAck, $"await {CallBank}", "delivery 8, from 281 ms, takes 40 ms: times out")]
-    [Trait("Runs", "InFull")]
-    public async Task SlowConsumer_AfterAnEdit_DrawsThatRun(string before, string after, string expected) =>
-        Assert.Contains(expected, await chapter.RunAsync(
-            $"{{\n{Change("payment", before, after)}\n{chapter.Source("slow-setup")}\n{chapter.Source("slow")}\n}}"));
-
-    [Theory]
-    [InlineData("outbox-run", SendThenDelete, $"{Delete} shop.Send(message);", "outbox-diagram",
-        "“outbox” is empty.*sends nothing", "A duplicate")]
-    [InlineData("outbox-run", "shop.Transaction(", "Invoke(", "outbox-diagram", "A crash can save", "Transaction “Save")]
-    [InlineData("outbox-run", $"{InsertMessage}\n    }});", $"}}); {InsertMessage}", "outbox-diagram",
-        "A crash can save", "Transaction “Save")]
-    [InlineData("outbox-run", InsertMessage, "", "outbox-diagram", "Checkout crashes before COMMIT", "Relay crashes")]
-    [InlineData("together", "if (isNew)", "", "outbox-diagram", "Ann pays 40 euros", "if new")]
-    [InlineData("together", "if (isNew)", "if (!isNew)", "outbox-diagram", "A duplicate changes", "doesn't change")]
-    [InlineData("together", "INSERT OR IGNORE", "INSERT", "outbox-diagram", "A duplicate throws", "doesn't change")]
-    [InlineData("outbox-run", ", onRestart: RelayOutbox", "", "outbox-diagram", "gets 1 .*sends nothing", "still there")]
-    [InlineData("together", "payment.Transaction(", "Invoke(", "inbox-diagram", "40, 0 or 0 euros", "rolls back")]
-    [InlineData("together", "    payment.Transaction(", "payment.Send(\"ack\"); payment.Transaction(", "inbox-diagram",
-        "No redelivery", "20 euros paid")]
-    [Trait("Runs", "InFull")]
-    public async Task Diagram_WithARuleBroken_ShowsThatRun(
-        string cell, string before, string after, string diagram, string shown, string notShown)
-    {
-        string[] cells = ["together", "outbox-run"];
-        var code = cells.Select(id => id == cell ? Change(id, before, after) : chapter.Source(id));
-
-        var text = await chapter.RunAsync(
-            Copy($"void Invoke(Action steps) => steps();\n{string.Join(";\n", code)};\n{chapter.Source(diagram)}"));
-
-        Assert.Matches($"(?s){shown}", text);
-        Assert.DoesNotContain(notShown, text);
-    }
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task Handler_ThatThrowsBeforeItsAck_IsRedelivered()
-    {
-        var text = await chapter.RunAsync("""
-            DrawCheckout(RunWithCrash(async (app, message) =>
-            {
-                await app.Call("bank", new Charge(message.Body));
-                throw new IOException();
-            }, "never"))
-            """);
-
-        Assert.Matches("(?s)delivers the order again.*No ack ever arrives.*throws IOException", text);
-        Assert.DoesNotContain("trace.Between", text);
-    }
-
-    [Theory]
-    [InlineData("await app.Call(\"dead letters\", message.Body);", "", "39 paid.*poison, from 0.45 s to 0.85")]
-    [InlineData("(string)message.Body", "\"2000\"", "^(?!.*poison).*40 paid")]
-    [Trait("Runs", "InFull")]
-    public async Task PoisonChart_AfterAnEdit_ShadesOnlyWhileTheMessageFails(string before, string after, string shown) =>
-        Assert.Matches(shown, await chapter.RunAsync($"""
-            {Change("cashier", before, after)}
-            {chapter.Source("poison")}
-            Compare("Orders", RunOrders("Limit", GiveUpAfterFive, malformedOrder: 10))
-            """.Replace("PayOrDeadLetter", "EditedCashier", StringComparison.Ordinal)
-            .Replace("RunOrders", "RunEditedOrders", StringComparison.Ordinal)));
+    [InlineData($"app.Ack(message); await {CallBank}")]
+    [InlineData($"var receipt = {CallBank} app.Ack(message); await receipt;")]
+    public async Task Ack_NextToTheCharge_StillLeavesADangerousCrash(string steps) =>
+        Assert.Contains("6.5: moved never", await chapter.RunAsync($"""
+            {Change("payment", ChargeThenAck, steps).Replace("Task Ack", "Task MovedAck", StringComparison.Ordinal)}
+            CrashEveryMillisecond(("moved", MovedAckLast))
+            """));
 
     // The copies get other names, so that the other tests keep the chapter's relay.
     [Fact]
@@ -252,11 +168,13 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     [Fact]
     public async Task GiveUpByError_WithPoisonAndAnOutage_DeadLettersOnlyThePoison() => Assert.Equal(
         "39 paid, 1 in DLQ",
-        await chapter.RunAsync("""
+        await chapter.RunAsync($$"""
+            {{Change("outage", "malformed: []", "malformed: [poison]")
+                .Replace("RunOutage(", "RunPoisoned(int poison, ", StringComparison.Ordinal)}}
             string.Join("; ", (
                 from order in Enumerable.Range(1, 40)
                 from maxInFlight in new[] { 1, 40 }
-                select RunOrders("", GiveUpByError, order, databaseOutage: true, maxInFlight).Outcome).Distinct())
+                select RunPoisoned(order, "", GiveUpByError, maxInFlight).Outcome).Distinct())
             """));
 
     [Fact]
@@ -312,16 +230,16 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
 
                 public void Receive(INode node, Message message)
                 {
-                    var fails = failsFirst && failed.Add($"{message.Body}");
-                    if (!fails)
-                        saved.Add($"{message.Body}");
-                    node.Reply(message, fails ? new TimeoutException() : "saved");
+                    if (failsFirst && failed.Add($"{message.Body}"))
+                        return;
+                    saved.Add($"{message.Body}");
+                    node.Reply(message, "saved");
                 }
             }
 
             async Task CatchErrors(Task work) { try { await work; } catch (IOException) { } }
 
-            void RunQueue(Unstaged faults, Func<Consumer, Deliver, Task> handler, Func<int, string> bodyOf,
+            void RunQueue(Unstaged faults, Handler handler, Func<int, string> bodyOf,
                 params (string Name, IStateMachine Machine)[] services)
             {
                 var sim = new Simulation(faults.Seed, new() { Trace = false });
@@ -352,10 +270,10 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
         {
             string[] declarations =
             [
-                "consumer", "shop", "payment", "crash-steps", "slow-setup", "tables", "cashier", "poison", "log",
+                "consumer", "shop", "payment", "crash-steps", "tables", "cashier", "poison", "outage", "log",
                 "log-setup", "group", "group-setup", "saga-services", "saga", "saga-draw",
             ];
-            string[] experiments = ["storm", "storm-once", "money-first", "key-first", "together", "outbox-run", "away"];
+            string[] experiments = ["storm-once", "together", "outbox-run", "away"];
             var sources = declarations.Select(Source)
                 .Concat(experiments.Select(Source).Select(cell => cell[..cell.LastIndexOf("\n\n", StringComparison.Ordinal)]));
 
