@@ -1,4 +1,5 @@
 using Fundamentals.Histories;
+using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises;
 
@@ -25,8 +26,15 @@ public static partial class Chapter02
     /// </summary>
     public static Exercise<Func<IReadOnlyDictionary<string, int>, IReadOnlyDictionary<string, int>, IReadOnlyDictionary<string, int>>> MergeCounters { get; } = Exercises.MergeCounters.Make();
 
+    /// <summary>
+    /// Gets exercise 2.4. <c>AddFaults(sim)</c> injects faults that make a store sell one seat twice, although
+    /// its replicas sell only while they hear heartbeats.
+    /// </summary>
+    public static Exercise<Action<Simulation>> BreakHeartbeatStore { get; } = HeartbeatStore.Make();
+
     /// <summary>Gets all exercises, in order.</summary>
-    public static IReadOnlyList<Exercise> All { get; } = [MajorityAvailability, StaleReads, MergeCounters];
+    public static IReadOnlyList<Exercise> All { get; } =
+        [MajorityAvailability, StaleReads, MergeCounters, BreakHeartbeatStore];
 
     /// <summary>Gets which of them are solved, according to the progress file in the current folder.</summary>
     public static ChapterProgress Progress => ChapterProgress.Of("Chapter 02, CAP", All, ProgressFile.Here);

@@ -1,5 +1,6 @@
 using Fundamentals.Histories;
 using Fundamentals.Replication;
+using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises;
 
@@ -31,8 +32,15 @@ public static partial class Chapter04
     /// </summary>
     public static Exercise<Func<StoreClient, string, long, Task<string?>>> ReadYourWrites { get; } = Exercises.ReadOwn.Make();
 
+    /// <summary>
+    /// Gets exercise 4.5. <c>AddFaults(sim)</c> injects faults that make Ann read her old address, although
+    /// her save waits for the replica that she is pinned to.
+    /// </summary>
+    public static Exercise<Action<Simulation>> BreakStickySession { get; } = StickySession.Make();
+
     /// <summary>Gets all exercises, in order.</summary>
-    public static IReadOnlyList<Exercise> All { get; } = [SequentialOnly, CausalOnly, MonotonicReads, ReadYourWrites];
+    public static IReadOnlyList<Exercise> All { get; } =
+        [SequentialOnly, CausalOnly, MonotonicReads, ReadYourWrites, BreakStickySession];
 
     /// <summary>Gets which of them are solved, according to the progress file in the current folder.</summary>
     public static ChapterProgress Progress => ChapterProgress.Of("Chapter 04, consistency models", All, ProgressFile.Here);

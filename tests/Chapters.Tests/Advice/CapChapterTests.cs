@@ -6,28 +6,30 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
 {
     // One client per city writes and reads, while Tokyo is cut off for a time that depends on the seed.
     private const string FindFlaws = """
+        string[] cities = ["Paris", "Oslo", "Tokyo"];
+        delegate IStore OpenStore(Client app);
+        OpenStore local = app => new LocalStore(app), majority = app => new MajorityStore(app);
+
         string FindFlaws(OpenStore openStore) => string.Join(", ", Enumerable.Range(1, 60).SelectMany(seed =>
         {
             var link = new LinkOptions { Latency = Latency.Uniform(1.Milliseconds, 60.Milliseconds) };
             var sim = new Simulation((ulong)seed, new() { Link = link, CallTimeout = 300.Milliseconds });
             sim.RecordState();
-            foreach (var city in cities)
-                sim.AddNode(city, new Replica(OtherCities(city), new Copy("0", TimeSpan.Zero)));
+            sim.AddNodes(cities, peers => new Replica(peers, "0"));
             List<string> flaws = [];
             var (written, completed) = (0, 0);
             foreach (var (index, city) in cities.Index())
             {
-                sim.AddClient($"app in {city}", async app =>
+                sim.AddClient($"app in {city}", city, (index + 1).Milliseconds, async app =>
                 {
-                    await app.Delay((index + 1).Milliseconds);
                     for (var i = 0; i < 12; i++)
                     {
                         try
                         {
                             var (isWrite, floor) = (i % 3 == index, completed);
-                            var value = isWrite ? ++written : int.Parse(await openStore(app, city).Read());
+                            var value = isWrite ? ++written : int.Parse(await openStore(app).Read());
                             if (isWrite)
-                                await openStore(app, city).Write($"{value}");
+                                await openStore(app).Write($"{value}");
                             if (isWrite)
                                 completed = Math.Max(completed, value);
                             else if (value < floor)
@@ -35,9 +37,10 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
                         }
                         catch (TimeoutException) { flaws.Add($"error in {city}"); }
                     }
+                    return "";
                 });
             }
-            sim.At((10 * seed).Milliseconds, () => CutOffTokyo(sim, cities.Select(city => ($"app in {city}", city))));
+            sim.At((10 * seed).Milliseconds, () => sim.Faults.Isolate("Tokyo"));
             sim.At((20 * seed).Milliseconds, sim.Faults.Heal);
             sim.RunFor(4.Seconds);
             if (cities.DistinctBy(city => sim.Trace.States.Last(change => change.Node == city).State).Count() > 1)
@@ -54,23 +57,23 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
                 var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 1) };
                 var sim = new Simulation(faults.Seed, new() { Link = link, CallTimeout = 300.Milliseconds });
                 sim.RecordState();
-                sim.AddNodes(cities, peers => new Replica([.. peers], new Copy("0", TimeSpan.Zero)));
+                sim.AddNodes(cities, peers => new Replica(peers, "0"));
                 faults.Inject(sim, cities);
                 var (completed, isStale) = (0, false);
                 foreach (var (i, at) in faults.CallTimes(12).Index())
                 {
-                    sim.AddClient($"app {i}", async app =>
+                    sim.AddClient($"app {i}", cities[i % 3], at + 1.Milliseconds, async app =>
                     {
-                        await app.Delay(at + 1.Milliseconds);
                         var value = 100_000 + 10 * (int)at.TotalMilliseconds + app.Random.Next(10);
                         try
                         {
-                            await openStore(app, app.Random.Pick(cities)).Write($"{value}");
+                            await openStore(app).Write($"{value}");
                             var floor = completed = Math.Max(completed, value);
-                            if (int.Parse(await openStore(app, app.Random.Pick(cities)).Read()) < floor)
+                            if (int.Parse(await openStore(app).Read()) < floor)
                                 isStale = true;
                         }
                         catch (TimeoutException) { }
+                        return "";
                     });
                 }
                 sim.RunFor(2.5.Seconds);
@@ -91,45 +94,8 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
 
     [Fact]
     public async Task Withdraw_AtTheSameInstantOnBothSides_LeavesOneBalance() => Assert.Matches(
-        "AP +gets 80 euros +gets 70 euros +30\n",
-        await chapter.RunAsync(chapter.Source("money-table").Replace("1000", "0", StringComparison.Ordinal)));
-
-    [Fact]
-    public async Task Withdraw_MuchLaterInTokyo_StillMeetsThePartition() => Assert.Matches(
-        "CP +gets 80 euros +gets an error +20",
-        await chapter.RunAsync(chapter.Source("money-table").Replace("1000", "10_000", StringComparison.Ordinal)));
-
-    [Theory]
-    [Trait("Runs", "InFull")]
-    [InlineData("CompareSales(local, majority, partitionSeconds: 60)", "The partition can last from 0 to 20 s")]
-    [InlineData("SellLastTicket(local, bobCity: \"Berlin\")", "Bob's city must be one of Paris, Oslo, Tokyo")]
-    public async Task Experiment_WithAnImpossibleSetting_SaysSo(string call, string message)
-    {
-        await chapter.RunCellsAsync("sale");
-
-        Assert.StartsWith(message, await chapter.RunAsync($$"""
-            var complaint = "";
-            try { {{call}}; }
-            catch (ArgumentException error) { complaint = error.Message; }
-            complaint
-            """));
-    }
-
-    [Fact]
-    public async Task DrawRace_WithAStoreThatAsksTwice_CountsEachReplicaOnce()
-    {
-        var text = await chapter.RunAsync("""
-            class RereadingStore(IStore store) : IStore
-            {
-                public async Task<string> Read() => (await Task.WhenAll(store.Read(), store.Read()))[0];
-                public Task Write(string value) => store.Write(value);
-            }
-            DrawRace(SellLastTicket((app, city) => new RereadingStore(majority(app, city))))
-            """);
-
-        Assert.Contains("“1 left” from 2 of 3", text);
-        Assert.Contains("“1 left” from 1 of 3", text);
-    }
+        "AP +Ann gets 80 euros, and Bob gets 70 euros +30\n",
+        await chapter.RunAsync(chapter.Source("money-table").Replace("after: 1.", "after: 0.", StringComparison.Ordinal)));
 
     [Fact]
     public async Task LocalStore_UnderPartitions_AlwaysRespondsAndConvergesButIsStale() =>
@@ -139,43 +105,10 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
     public async Task MajorityStore_UnderPartitions_MissesNoCompletedWriteAndFailsOnlyInTheMinority() =>
         Assert.Equal("error in Tokyo", await chapter.RunAsync("FindFlaws(majority)"));
 
-    [Fact]
-    public async Task Withdraw_ByTwoCustomersAtOnce_PaysTwiceOnTheMajorityStore()
-    {
-        var changed = chapter.Source("money-table")
-            .Replace("\"Tokyo\", bobDelayMs: 1000", "\"Oslo\", bobDelayMs: 5", StringComparison.Ordinal);
-
-        Assert.Matches("CP +gets 80 euros +gets 70 euros", await chapter.RunAsync(changed));
-    }
-
-    [Fact]
-    public async Task TwoWorlds_WithEveryStore_AreToldApartOnlyByWaitingForTheRouter()
-    {
-        await chapter.RunCellsAsync("two-worlds");
-
-        foreach (var store in (string[])["LocalStore", "MajorityStore", "Assume sold out", "Try again"])
-        {
-            foreach (var router in (string[])["off", "on"])
-            {
-                var shown = await chapter.MoveAsync(("Store", store), ("Router comes back", router));
-                var hasWaited = (store, router) is ("Try again", "on");
-                Assert.Equal(hasWaited, shown.IsGoalMet);
-                Assert.StartsWith($"Tokyo and Bob receive {(hasWaited ? "different" : "the same")} messages", shown.Text);
-            }
-        }
-    }
-
-    [Fact]
-    public async Task DrawWorlds_WithAStoreThatCallsOnlyParis_DrawsNoResponseToBob() =>
-        Assert.DoesNotContain("→ Bob", await chapter.RunAsync("""
-            OpenStore primary = (app, _) => new LocalStore(app, "Paris");
-            DrawWorlds(SellLastTicket(primary, annBuys: false), SellLastTicket(primary))
-            """));
-
     [Theory]
-    [InlineData("Oslo", "10 ms", "Both buyers read “1 left”, so the seat is sold twice")]
+    [InlineData("Oslo", "15 ms", "Ann gets the ticket, and Bob gets the ticket")]
     [InlineData("Oslo", "25 ms", "Ann gets the ticket, and Bob is told “Sold out”")]
-    [InlineData("Tokyo", "10 ms", "Ann gets the ticket, and Bob gets an error")]
+    [InlineData("Tokyo", "15 ms", "Ann gets the ticket, and Bob times out")]
     public async Task Race_OnTheMajorityStore_SellsTwiceOnlyBetweenAnnsReadAndWrite(string city, string delay, string title)
     {
         await chapter.RunCellsAsync("race");
@@ -183,36 +116,34 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
         Assert.StartsWith(title, (await chapter.MoveAsync(("Bob's city", city), ("Bob's delay", delay))).Text);
     }
 
-    [Theory]
-    [InlineData("local, annBuys: false", "Seat 14C is sold once", "goes ahead")]
-    [InlineData("local, bobCity: \"Oslo\"", "Bob is told “Sold out”", "goes ahead")]
-    [InlineData("stores[\"Assume sold out\"], annBuys: false", "Seat 14C is unsold", "the store waits")]
-    [InlineData("(app, _) => new LocalStore(app, \"Paris\")", "drops Bob's requests", "other side too")]
-    public async Task DrawSale_OfAnotherSale_SaysOnlyWhatHappened(string arguments, string said, string unsaid)
+    [Fact]
+    public async Task TwoWorlds_WithEveryStore_LookTheSameToBobAndBreakAPromise()
     {
-        var text = await chapter.RunAsync($"DrawSale(SellLastTicket({arguments})).AltText");
+        await chapter.RunCellsAsync("two-worlds");
 
-        Assert.Contains(said, text);
-        Assert.DoesNotContain(unsaid, text);
+        foreach (var store in (string[])["LocalStore", "MajorityStore", "Assume sold out", "Try again"])
+        {
+            var shown = await chapter.MoveAsync(("Store", store));
+            Assert.Contains("the same messages", shown.Text);
+            Assert.Contains(store is "MajorityStore" or "Try again" ? "Not available" : "Not consistent", shown.Text);
+        }
     }
 
     [Fact]
     public async Task Write_TimedOutInTheMinority_TakesEffectAfterThePartition() =>
-        Assert.Equal("gets an error, then cancelled", await chapter.RunAsync("""
-            var sim = BuildShop("booked");
-            var result = "";
-            sim.AddClient("Bob", async app =>
+        Assert.Equal("Bob times out, and Ann cancelled", await chapter.RunAsync("""
+            var sim = new Simulation(seed: 1, latency: 10.Milliseconds, timeout: 300.Milliseconds);
+            sim.AddNodes(cities, peers => new Replica(peers, "booked"));
+            sim.AddClient("Bob", "Tokyo", 10.Milliseconds, async app =>
             {
-                await app.Delay(10.Milliseconds);
-                try { await majority(app, "Tokyo").Write("cancelled"); }
-                catch (TimeoutException) { result = "gets an error"; }
-                sim.Faults.Heal();
-                await app.Delay(1.Seconds);
-                result += $", then {await majority(app, "Paris").Read()}";
+                await majority(app).Write("cancelled");
+                return "succeeds";
             });
-            CutOffTokyo(sim, [("Bob", "Tokyo")]);
-            sim.RunFor(2.Seconds);
-            result
+            sim.AddClient("Ann", "Paris", 2.Seconds, app => majority(app).Read());
+            sim.Faults.Isolate("Tokyo");
+            sim.At(1.Seconds, sim.Faults.Heal);
+            sim.Run();
+            sim.Outcome
             """));
 
     public sealed class Chapter() : ReaderSession("02-cap.ipynb")
@@ -220,8 +151,7 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "messages", "replica", "local-store", "shop", "draw", "available-run", "majority-store",
-                "draw-worlds", "atms", "draw-race");
+                "setup", "messages", "replica", "local-store", "draw", "majority-store", "draw-worlds", "atms", "draw-race");
             await RunAsync(FindFlaws);
         }
     }

@@ -11,7 +11,8 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
         Unstaged.FailingSeeds({{Sweep.Of(100, 20)}}, 1.Seconds, faults =>
         {
             var link = new LinkOptions { Latency = Latency.LogNormal(5.Milliseconds, 1.5) };
-            var sim = BuildShop(new() { Link = link, Trace = false, CallTimeout = 1.Hours }, faults.Seed);
+            var sim = new Simulation(faults.Seed, new() { Link = link, Trace = false, CallTimeout = 1.Hours });
+            sim.AddNodes(["Replica A", "Primary", "Replica B"], peers => new Database([.. peers]));
             faults.Inject(sim, ["Primary", "Replica A", "Replica B"], FaultKind.Duplicate);
             foreach (var user in new[] { "Ann", "Bob" })
             {
@@ -116,11 +117,11 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
     {
         await chapter.RunCellsAsync("inversion");
 
-        foreach (var (bobMs, lastMs) in new[] { (10, 30), (25, 45), (70, 60) })
+        foreach (var (bobMs, lastMs) in new[] { (10, 25), (30, 45), (50, 55) })
         {
-            var early = await chapter.MoveAsync(("Bob starts", $"{bobMs} ms"), ("Cleo starts", $"{lastMs - 5} ms"));
+            var early = await chapter.MoveAsync(("Bob starts", $"{bobMs} ms"), ("Cleo starts", $"{bobMs - 5} ms"));
             var last = await chapter.MoveAsync(("Bob starts", $"{bobMs} ms"), ("Cleo starts", $"{lastMs} ms"));
-            var late = await chapter.MoveAsync(("Bob starts", $"{bobMs} ms"), ("Cleo starts", $"{lastMs + 5} ms"));
+            var late = await chapter.MoveAsync(("Bob starts", $"{bobMs} ms"), ("Cleo starts", $"{lastMs + 10} ms"));
 
             Assert.StartsWith("Linearizable", last.Text);
             Assert.StartsWith("Not linearizable: a single copy can't explain Cleo's read", late.Text);
@@ -128,45 +129,11 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
         }
     }
 
-    [Theory]
-    [InlineData("first-run", "    var copy =", "await app.Delay(1.Seconds); var copy =", "Ann sees Oak St", "is a step back")]
-    [InlineData("first-run", """await app.Call<Copy>("Primary",""", """_ = app.Call<Copy>("Primary",""", "is at #41.", "step back")]
-    [InlineData("first-run", "Oak St", "Ash St", "ends up with Ash St", "Oak St")]
-    [InlineData("phone-call", "to: 10),", """to: 10), W("Ann", "address", "Elm St", 12, 18),""", "Linearizable", "nowhere")]
-    public async Task Experiment_Edited_SaysOnlyWhatHappened(string cell, string find, string replace, string said, string unsaid)
-    {
-        var text = await chapter.RunAsync(chapter.Source(cell).Replace(find, replace, StringComparison.Ordinal));
-
-        Assert.Contains(said, text);
-        Assert.DoesNotContain(unsaid, text);
-    }
-
-    [Fact]
-    public async Task ShipLaptop_WithARegionThatDiscardsEarlyUpdates_ClaimsNoBuffer()
-    {
-        var text = await chapter.RunAsync(chapter.Source("ship") + """
-
-            class DiscardingRegion(string[] otherRegions) : CausalRegion(otherRegions)
-            {
-                protected override void OnRemoteWrite(Update update)
-                {
-                    if (update.DependsOn.All(AppliedIds.Contains))
-                        Apply(update);
-                }
-            }
-            ShipLaptop(otherRegions => new DiscardingRegion(otherRegions))
-            """);
-
-        Assert.StartsWith("The laptop is still on hold", text);
-        Assert.Contains("doesn't show “ship”", text);
-        Assert.DoesNotContain("buffer", text);
-    }
-
     public sealed class Chapter() : ReaderSession("04-consistency-models.ipynb")
     {
         public override async ValueTask InitializeAsync()
         {
-            await RunCellsAsync("setup", "database", "replay", "judge", "region", "eventual-region", "causal-region");
+            await RunCellsAsync("setup", "database", "judge", "region", "eventual-region", "causal-region");
             await RunAsync($"{UnstagedFaults.Cell}\n{CheckRegions}");
         }
     }

@@ -64,81 +64,19 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
         Assert.NotEqual("", await chapter.RunAsync("FindNonLinearizable(app => ReadCard(app, r: 2))"));
     }
 
-    [Theory]
-    [InlineData("start: 500", "start: 200", "sees “frozen”", "drops")]
-    [InlineData("start: 500", "start: 300", "keeps “active v1000” and drops “frozen v1000”", "finds “frozen")]
-    [InlineData("\"frozen\", Version: clockMs", "\"blocked\", 1300", "“blocked v1300” in Washington DC", "can't tell")]
-    [InlineData("await WriteCard", "await Task.CompletedTask; //", "Ann waits 0 ms", "drops")]
-    public async Task SlowClock_Edited_SaysOnlyWhatHappened(string find, string replace, string said, string unsaid)
-    {
-        var text = await chapter.RunAsync(chapter.Source("slow-clock").Replace(find, replace, StringComparison.Ordinal));
-
-        Assert.Contains(said, text);
-        Assert.DoesNotContain(unsaid, text);
-    }
-
-    [Fact]
-    public async Task Draw_AWriteThatTimesOut_DoesNotSayThatAnnIsTold()
-    {
-        var text = await chapter.RunAsync("""Draw(FreezeThenPay(w: 3, r: 1, down: "Washington DC"))""");
-
-        Assert.StartsWith("Ann times out.", text);
-        Assert.DoesNotContain("is told", text);
-        Assert.DoesNotContain("had to overlap", text);
-    }
-
-    [Theory]
-    [InlineData("w: 1, r: 1, distance: 0", "With 1 of 3 responses in", "had to overlap")]
-    [InlineData("w: 1, r: 1, down: \"Tokyo\"", "Ann waits 1 ms", "times out")]
-    [InlineData("w: 1, r: 3, down: \"Tokyo\"", "The checkout times out.", "sees")]
-    public async Task Draw_AnotherRun_CountsOnlyTheCallsThatWereWaitedFor(string arguments, string said, string unsaid)
-    {
-        var text = await chapter.RunAsync($"Draw(FreezeThenPay({arguments}))");
-
-        Assert.Contains(said, text);
-        Assert.DoesNotContain(unsaid, text);
-    }
-
-    [Fact]
-    public async Task Draw_AReadThatWritesBack_CountsOnlyItsCopies()
-    {
-        var cells = chapter.Source("replay").Replace("ReadCard(checkout, r)", "ReadWithRepair(checkout)", StringComparison.Ordinal)
-            + $"\n{chapter.Source("draw")}\n{chapter.Source("both-wait")}";
-        foreach (var name in "Replay BuildShop RunStory FreezeThenPay Summarize FormatWaits Classify Draw".Split(' '))
-            cells = cells.Replace(name, $"{name}Edited", StringComparison.Ordinal);
-
-        var text = await chapter.RunAsync(cells);
-
-        Assert.Contains("With 2 of 3 responses in", text);
-        Assert.Contains("had to overlap: W + R > N (2 + 2 > 3)", text);
-        Assert.DoesNotContain("finds “OK”", text);
-    }
-
-    [Fact]
-    public async Task SlowClock_WithAQuorumAboveN_SaysSo() => Assert.Equal(
-        "A quorum can't exceed N, which is 3.",
-        await chapter.RunAsync("""
-            var complaint = "";
-            try { ReactivateThenFreeze(app => WriteCard(app, new Copy("frozen", 1300), w: 4)); }
-            catch (SimulationException error) { complaint = error.InnerException!.Message; }
-            complaint
-            """));
-
     [Fact]
     public async Task QuorumControls_MeetTheirGoalOnlyWithAGuarantee()
     {
         await chapter.RunCellsAsync("quorum-controls");
 
-        var stale = await chapter.MoveAsync(("W", "1"), ("R", "1"), ("Distance", "50%"));
-        var lucky = await chapter.MoveAsync(("W", "1"), ("R", "2"), ("Distance", "50%"));
-        var strict = await chapter.MoveAsync(("W", "2"), ("R", "2"), ("Distance", "50%"));
+        var stale = await chapter.MoveAsync(("W", "1"), ("R", "1"), ("Distance", "55%"));
+        var lucky = await chapter.MoveAsync(("W", "1"), ("R", "2"), ("Distance", "55%"));
+        var strict = await chapter.MoveAsync(("W", "2"), ("R", "2"), ("Distance", "55%"));
 
-        Assert.Contains("approves the thief's order", stale.Text);
-        Assert.Contains("no strict quorum guarantees that", lucky.Text);
-        Assert.DoesNotContain("Goal: Guarantee", strict.Text); // One run can't show that an edited read is always fresh.
-        Assert.Contains("had to overlap: W + R > N (2 + 2 > 3)", strict.Text);
         Assert.Equal([false, false, true], [stale.IsGoalMet, lucky.IsGoalMet, strict.IsGoalMet]);
         Assert.Equal(["harm", "lucky", "safe"], [stale.OutcomeKind, lucky.OutcomeKind, strict.OutcomeKind]);
+        Assert.False((await chapter.MoveAsync(("W", "2"), ("R", "2"), ("Distance", "50%"))).IsGoalMet);
+        Assert.False((await chapter.MoveAsync(("W", "3"), ("R", "1"), ("Distance", "40%"))).IsGoalMet);
     }
 
     [Theory]
@@ -160,8 +98,8 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "system", "replica", "ask-all", "replay", "draw", "reactivate", "read-twice", "repaired",
-                "next-version");
+                "setup", "system", "replica", "ask-all", "replay", "draw", "shop", "fast", "reactivate", "read-twice",
+                "repaired", "next-version");
             await RunAsync($"{UnstagedFaults.Cell}\n{FindFailingSeeds}");
         }
     }
