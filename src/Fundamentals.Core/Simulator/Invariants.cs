@@ -8,9 +8,12 @@ internal sealed class Invariants
     public (string What, TimeSpan At)? Violation { get; private set; }
 
     /// <summary>Gets the verdict as a sentence.</summary>
-    public string Verdict => Violation is var (what, _)
-        ? $"Invariant broken: {what}."
-        : $"Invariant holds: {string.Join(" and ", _harms.Select(harm => $"“{harm.What}”"))} didn't happen.";
+    public string Verdict => (Violation?.What, _harms) switch
+    {
+        ({ } what, _) => $"Invariant broken: {what}.",
+        (_, [var only]) => $"Invariant holds: “{only.What}” didn't happen.",
+        _ => $"Invariants hold: neither {string.Join(" nor ", _harms.Select(harm => $"“{harm.What}”"))} happened.",
+    };
 
     public void Add(string what, Func<bool> happens) => _harms.Add((what.TrimEnd('.'), happens));
 

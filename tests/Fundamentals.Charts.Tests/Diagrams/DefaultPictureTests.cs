@@ -89,7 +89,7 @@ public sealed class DefaultPictureTests
 
         var text = Storyboard.Of(sim.Trace, "A write").AltText;
 
-        Assert.Matches("(?s)At the start.*right: .*ann: has saved.*In the end", text);
+        Assert.Matches("(?s)At the start.*right: .*ann has saved", text);
         Assert.DoesNotContain("begins", text);
     }
 }

@@ -64,6 +64,16 @@ public sealed class StoryTests
     public void Lifelines_KeepEachSideOfAPartitionTogether() => Assert.Contains(
         "Lifelines of Ann, Paris, Bob, Tokyo and Oslo", Lifelines.Of(Run(sim => sim.Faults.Isolate("Oslo"))).AltText);
 
+    [Theory]
+    [InlineData("Ann → Paris: Order(7)")]
+    [InlineData("Ann → Paris: Order { Id = 7 }")]
+    public void Quote_OfARecord_MayUseItsLabelOrItsFullText(string quote)
+    {
+        var sim = Run(sim => sim.At(TimeSpan.Zero, () => sim.Clients[0].Send("Paris", new Order(7))));
+
+        Assert.All(Draw(sim, new Story("*").Then(quote)), diagram => Assert.Null(Untold(diagram)));
+    }
+
     private static string? Untold(Diagram diagram) => (string?)XElement.Parse(diagram.Svg).Attribute("data-untold");
 
     private static Diagram[] Draw(Simulation sim, params Story[] stories) =>
@@ -86,4 +96,6 @@ public sealed class StoryTests
         sim.RunFor(1.Seconds);
         return sim;
     }
+
+    private sealed record Order(int Id);
 }

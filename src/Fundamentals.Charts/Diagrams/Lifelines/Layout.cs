@@ -268,7 +268,7 @@ internal sealed class Layout
         if (sentence.Width > 520)
             return;
         if (callout.Subject is Hop hop)
-            SearchAtArrow(search, sentence, hop, callout.Text, cost);
+            SearchAtArrow(search, sentence, hop, callout.Brief ?? callout.Text, cost);
         if (LabelOf(callout.Subject) is not { } label)
             return;
         search.Beside(sentence, label.Box.Grow(label.Frame is null ? 5 : 0), cost + 16);

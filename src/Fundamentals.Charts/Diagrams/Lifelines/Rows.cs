@@ -152,7 +152,7 @@ internal sealed class Rows
 
     private Box BoxOf(Holding held, TimeSpan from, TimeSpan to)
     {
-        var left = from <= _scene.From ? Axis.Left : Axis.X(from);
+        var left = from < _scene.From || from == TimeSpan.Zero ? Axis.Left : Axis.X(from);
         return held.IsVariable
             ? new(left, Y(held.Node) + (BarHeight / 2), Axis.X(to) - left, VariableHeight)
             : new(left, Y(held.Node) - (BarHeight / 2), Axis.X(to) - left, BarHeight);

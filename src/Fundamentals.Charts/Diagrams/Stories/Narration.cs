@@ -50,7 +50,7 @@ internal sealed record Narration(string Title, List<(StoryStep Step, Quote Event
         List<(StoryStep, Quote)> found = [];
         foreach (var quote in Quotes.Of(trace).TakeWhile(_ => found.Count < steps.Count))
         {
-            if (Quotes.Matches(steps[found.Count].Quote, quote.Text))
+            if (quote.Matches(steps[found.Count].Quote))
                 found.Add((steps[found.Count], quote));
         }
 

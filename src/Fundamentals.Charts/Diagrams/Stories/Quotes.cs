@@ -4,7 +4,14 @@ using Fundamentals.Simulator;
 namespace Fundamentals.Charts.Diagrams;
 
 /// <summary>An event in the words by which a story refers to it.</summary>
-internal sealed record Quote(string Text, TimeSpan At, long EventId);
+internal sealed record Quote(string Text, TimeSpan At, long EventId, Message? Message = null)
+{
+    /// <summary>Accepts a message in full, or by the shorter label that its arrow has.</summary>
+    public bool Matches(string pattern) => Quotes.Matches(pattern, Text)
+        || (Message is { } message && $"{message.From} → {message.To}: " is var ends
+            && pattern.StartsWith(ends, StringComparison.Ordinal)
+            && Quotes.Matches(pattern, Text.Replace($"{message}", ends + Words.Body(message))));
+}
 
 /// <summary>Puts a run into the words that stories quote.</summary>
 internal static class Quotes
@@ -24,7 +31,7 @@ internal static class Quotes
             }
 
             if (TextOf(happened) is { } text)
-                yield return new(text, happened.At, happened.Id);
+                yield return new(text, happened.At, happened.Id, happened.Message);
         }
 
         foreach (var change in states.Skip(next))

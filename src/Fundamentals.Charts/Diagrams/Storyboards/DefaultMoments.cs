@@ -13,7 +13,7 @@ internal static class DefaultMoments
             .Where(happened => happened is { Kind: TraceKind.Note, Detail: not Client.Done }
                 && !trace.Nodes.Contains(happened.Node))
             .Reverse().DistinctBy(note => note.Node).Reverse()
-            .Select(note => Moment(note.At, $"{note.Node}: {note.Detail}"));
+            .Select(note => Moment(note.At, $"{note.Node} {note.Detail}"));
         var leaders = trace.States.Where(change => change.State.Role is "leader" or "primary")
             .DistinctBy(change => (change.Node, change.State.Term))
             .Select(change => Moment(change.At, $"{change.Node} is {change.State.Role}"));
@@ -22,11 +22,14 @@ internal static class DefaultMoments
         var changes = leaders.Concat(faults).Where(moment => moment.At > TimeSpan.Zero && moment.At <= end)
             .DistinctBy(moment => moment.At);
         var chosen = results.Concat(changes).Take(Storyboard.MaxMoments - 2).OrderBy(moment => moment.At);
-        return [Moment(TimeSpan.Zero, "At the start"), .. chosen, Moment(end, "In the end")];
+        List<CaptionedMoment> moments = [Moment(TimeSpan.Zero, "At the start"), .. chosen];
+        return moments[^1].At < end ? [.. moments, Moment(end, "In the end")] : moments;
     }
 
     private static CaptionedMoment Moment(TimeSpan at, string heading) => new(at, heading, Caption: "");
 
     private static string Name(Fault fault) =>
-        $"{(Barriers.IsBetweenNodes(fault) ? "Network" : fault.Nodes[0])}: {Words.Label(fault)}";
+        fault.Kind is FaultKind.Crash or FaultKind.Pause
+            ? Words.Sentence(fault).TrimEnd('.')
+            : $"Fault: {Words.Label(fault)}";
 }
