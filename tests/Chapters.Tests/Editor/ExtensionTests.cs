@@ -177,7 +177,7 @@ public sealed class ExtensionTests
 
         var saved = await window.SavedAsync(Cap, notebook => TextOf(notebook, "serve-run") != "");
         Assert.Single(saved.Cells, cell => cell.Metadata.ContainsKey("answer") && !cell.Outputs.IsEmpty);
-        var label = await window.ScrollToAsync(window.Text.Locator(".chart[data-drawn]", new() { HasText = "cut off for 10 s" }).Locator(".xtick text").First);
+        var label = await window.ScrollToAsync(window.Text.Locator(".chart[data-drawn]", new() { HasText = "AP store" }).Locator(".xtick text").First);
         var light = await label.GetAttributeAsync("style");
         await window.CommandAsync("Preferences: Toggle between Light/Dark Themes");
         await Assertions.Expect(label).Not.ToHaveAttributeAsync("style", light!, new() { Timeout = (float)Patience.Limit.TotalMilliseconds });
@@ -185,15 +185,15 @@ public sealed class ExtensionTests
 
     private static async Task SolveAnExerciseAsync(EditorWindow window)
     {
-        var help = await window.ScrollToAsync(window.Text.Locator("course-text", new() { HasText = "Exercise: availability" }).Locator(".exercise-help"));
+        var help = await window.ScrollToAsync(window.Text.Locator("course-text", new() { HasText = "Exercise: break" }).Locator(".exercise-help"));
         await help.GetByRole(AriaRole.Button, new() { Name = "Hint" }).ClickAsync();
         await help.GetByText("Hint 1 of 3").WaitForAsync();
         await help.GetByRole(AriaRole.Button, new() { Name = "Show solution" }).ClickAsync();
         var solution = await help.Locator(".solution pre").InnerTextAsync();
 
-        await window.RunInsteadAsync(await window.ScrollToAsync(window.Line("MajorityAvailability.Check")), solution);
+        await window.RunInsteadAsync(await window.ScrollToAsync(window.Line("BreakHeartbeatStore.Check")), solution);
         await window.CommandAsync("Focus on Course View");
-        await window.Row("The CAP theorem, 1 of 3 solved").WaitForAsync();
+        await window.Row("The CAP theorem, 1 of 4 solved").WaitForAsync();
     }
 
     private static async Task AnswerAQuestionAndReloadAsync(EditorWindow window)

@@ -74,7 +74,7 @@ public sealed class WorkspaceFeatureTests
         await (await window.ScrollToAsync(window.Text.Locator(".prediction button").First)).ClickAsync();
         var saved = await window.SavedAsync("01-fallacies.ipynb", notebook => notebook.Cells
             .SkipWhile(cell => !cell.Metadata.ContainsKey("answer")).Where(cell => cell.Kind == CellKind.Code)
-            .Take(2).All(cell => !cell.Outputs.IsEmpty));
+            .Take(3).Count(cell => !cell.Outputs.IsEmpty) == 2);
         Assert.Single(saved.Cells, cell => cell.Metadata.ContainsKey("answer") && !cell.Outputs.IsEmpty);
     }
 

@@ -2,11 +2,11 @@ using Fundamentals.Exercises.Checking;
 
 namespace Fundamentals.Exercises.Tests.Example;
 
-/// <summary>Exercise 2.4: the size of a majority.</summary>
+/// <summary>Exercise 2.9: the size of a majority.</summary>
 internal static class Majority
 {
     public static Exercise<Func<int, int>, int, int> Make() => new(
-        "2.4",
+        "2.9",
         "Majority size",
         nudge: "With four replicas, could two separate pairs each make a decision?",
         idea: "A majority is more than half. With an even number of replicas, exactly half is not enough.",
