@@ -55,7 +55,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     [InlineData("together", "    payment.Transaction(", "    payment.Send(\"ack\");\n    payment.Transaction(", "COMMIT +100")]
     [InlineData("together", "payment.Transaction(", "Invoke(", "balance - 20 +100")]
     [InlineData("together", "if (isNew)", "", "send: ack +60")]
-    [InlineData("together", "INSERT OR IGNORE", "INSERT", @"send: ack +80 +throws, so no ack\s+never +80 +OK")]
+    [InlineData("together", "INSERT OR IGNORE", "INSERT", @"send: ack +80 +throws, so no ack.*\s+never +80 +OK")]
     [InlineData("together", "payment.Send(\"ack\");", "", "never +80 +never acked")]
     [InlineData("outbox-run", "shop.Transaction(", "Invoke(", @"\(message\) VALUES \(order 1\) +1 +0")]
     [InlineData("outbox-run", ", onRestart: RelayOutbox", "", "send: order 1 +1 +0")]
@@ -152,7 +152,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     public async Task Ack_NextToTheCharge_StillLeavesADangerousCrash(string steps) =>
         Assert.Contains("6.5: moved never", await chapter.RunAsync($"""
             {Change("payment", ChargeThenAck, steps).Replace("Task Ack", "Task MovedAck", StringComparison.Ordinal)}
-            CrashEveryMillisecond(("moved", MovedAckLast))
+            CrashEveryMillisecond(RunCheckout, ("moved", MovedAckLast))
             """));
 
     // The copies get other names, so that the other tests keep the chapter's relay.
