@@ -110,6 +110,10 @@ function keepOpening(blocks: Block[]): void {
 function subjectOf(prompt: Block, earlier: Block[]): Block | undefined {
   const name = prompt.kind === "text" && prompt.elements()[0]?.querySelector(":scope.change code")?.textContent;
   if (!name) return undefined;
+  // Scenarios repeat their lines, and a line that has yet to be added is in no cell.
+  if (/the last cell|thing\.\sAdd\s/.test(prompt.elements()[0]!.textContent)) {
+    return earlier.findLast(({ kind }) => kind === "code" || kind === "call");
+  }
   const wordsOf = (code: string): string => ` ${code.match(/\w+/g)?.join(" ")} `;
   return earlier.find(({ kind, owner }) => (kind === "code" || kind === "call")
     && wordsOf(owner.querySelector(":scope > .code")?.textContent ?? "").includes(wordsOf(name)));
