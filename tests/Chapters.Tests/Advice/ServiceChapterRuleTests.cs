@@ -20,7 +20,7 @@ public sealed class ServiceChapterRuleTests(
     [InlineData("bulkhead helper-chart", "new(maxCalls)", "new(1000)", "Bulkhead: is still down")]
     [InlineData("bulkhead helper-chart", "slots.Release();", "", "at once: 0 with a bulkhead")]
     [InlineData("breaker helper-chart", "return false;", "{ }", "Circuit breaker: is still down")]
-    [InlineData("shedding expired-chart", "> maxWait", "> maxWait / 4", "The shop recovers")]
+    [InlineData("shedding expired-chart", "> maxWait", "> maxWait / 4", "The shop is down until")]
     public Task FailureModes_RuleBroken_ChangesTheExperiment(string cells, string rule, string broken, string result) =>
         AssertChangesAsync(failureModes, "08-failure-modes.ipynb", cells, rule, broken, result);
 
