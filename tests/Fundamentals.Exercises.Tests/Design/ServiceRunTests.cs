@@ -9,6 +9,17 @@ public sealed class ServiceRunTests
 {
     private static readonly ServiceDesign Basic = new(SingleRegion, ReadFrom.Leader);
 
+    [Theory]
+    [InlineData("London", "Washington DC")]
+    [InlineData("Washington DC", "London")]
+    public void OfPartition_OnRaft_RefusesOnlyTheRegionThatIsCutOff(string cutOff, string other)
+    {
+        var run = ServiceRun.OfPartition(ShopService.Stock, ShopDesign.AllRaft.Stock!, cutOff);
+
+        Assert.Equal(0, run.SuccessRateIn(cutOff).Min(rate => rate.Fraction));
+        Assert.Equal(1, run.SuccessRateIn("Frankfurt", other).Min(rate => rate.Fraction));
+    }
+
     [Fact]
     public void Of_DesignThatMakesNoSense_SaysWhichServiceAndWhy()
     {

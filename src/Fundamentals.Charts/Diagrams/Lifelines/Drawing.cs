@@ -53,7 +53,10 @@ internal sealed class Drawing(Scene scene, Layout layout)
         _canvas.Line(new(_axis.Left, _rows.Y(line)), new(_axis.Right, _rows.Y(line)), Ink.Faint, 1.5);
         if (scene.Holdings.VariablesOf(line).Count > 0)
             _canvas.Rectangle(_rows.BoxOf(line), Ink.Paper, Ink.Faint);
-        foreach (var held in scene.AllBars(line))
+
+        // What the first event replaces fills the margin before it.
+        var replaced = scene.Holdings.Of(line).Where(held => held.From < scene.From && held.To == scene.From);
+        foreach (var held in replaced.Concat(scene.AllBars(line)))
         {
             _canvas.Rectangle(_rows.BoxOf(held), held.Hue.Fill, held.Hue.Line);
             foreach (var box in _rows.StripesOf(held))

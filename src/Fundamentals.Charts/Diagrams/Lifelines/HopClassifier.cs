@@ -71,8 +71,10 @@ internal sealed class HopClassifier(
             Why = why,
             IsStaleResponse = isStale,
 
-            // A client that asks several replicas at once expects some of them to be behind.
-            IsHarm = why?.IsHarm ?? (isStale && !_parallelRequests.Contains(request!)),
+            // A client that asks several replicas at once expects some of them to be behind, and a run's
+            // invariants know best what is harm.
+            IsHarm = why?.IsHarm ?? (isStale && !_parallelRequests.Contains(request!)
+                && trace.Whole.Invariants is not { Violation: null }),
         };
     }
 

@@ -104,6 +104,7 @@ internal sealed class Rows
         if (!Barriers.IsBetweenNodes(span.Fault) && _scene.Lines.Contains(span.Fault.Nodes[0]))
         {
             var y = BoxOf(span.Fault.Nodes[0]).Bottom;
+            y += _bars.Exists(bar => bar.Line == span.Fault.Nodes[0]) ? PeriodHeight / 2 : 0;
             yield return IsBar(span)
                 ? new(left, y - (PeriodHeight / 2), width, PeriodHeight)
                 : new(left, y - 1, width, 4);

@@ -7,13 +7,14 @@ namespace Fundamentals.Exercises;
 public sealed partial class ServiceRun
 {
     private readonly ulong _seed;
+    private readonly int _cutOff;
     private readonly List<CustomerRequest> _requests;
     private readonly List<ShopAnomaly> _anomalies;
 
-    private ServiceRun(ShopService service, ServiceDesign design, ShopIncident incident, ulong seed)
+    private ServiceRun(ShopService service, ServiceDesign design, ShopIncident incident, ulong seed, int cutOff)
     {
-        (Service, Design, Incident, _seed) = (service, design, incident, seed);
-        var shop = Deployment.Run(service, design, incident, seed);
+        (Service, Design, Incident, _seed, _cutOff) = (service, design, incident, seed, cutOff);
+        var shop = Deployment.Run(service, design, incident, seed, cutOff: cutOff);
         _requests = shop.Requests;
         var finalState = shop.Survivors.Select(db => db.Contents).ToList();
         var loss = shop.HasLostFrankfurt ? Never.LoseWriteInDisaster : Never.LoseWrite;
@@ -60,14 +61,28 @@ public sealed partial class ServiceRun
     /// <param name="incident">What goes wrong.</param>
     /// <param name="seed">Determines the customers' requests and all timing.</param>
     /// <exception cref="ArgumentException">A setting is out of range, or makes no sense with another.</exception>
-    public static ServiceRun Of(ShopService service, ServiceDesign design, ShopIncident incident, ulong seed = 1)
+    public static ServiceRun Of(ShopService service, ServiceDesign design, ShopIncident incident, ulong seed = 1) =>
+        Run(service, design, incident, seed, cutOff: 0);
+
+    /// <summary>Runs a service through <see cref="ShopIncident.Partition"/>, with a region of your choice cut off.</summary>
+    /// <param name="service">The service, which determines the traffic.</param>
+    /// <param name="design">Its design.</param>
+    /// <param name="cutOff">"Frankfurt", "London" or "Washington DC".</param>
+    /// <param name="seed">Determines the customers' requests and all timing.</param>
+    /// <exception cref="ArgumentException">The shop has no such region, or a setting is invalid.</exception>
+    public static ServiceRun OfPartition(ShopService service, ServiceDesign design, string cutOff, ulong seed = 1) =>
+        ShopModel.Cities.ToList().IndexOf(cutOff) is >= 0 and var region
+            ? Run(service, design, ShopIncident.Partition, seed, region)
+            : throw new ArgumentException($"The shop's regions are {string.Join(", ", ShopModel.Cities)}.", nameof(cutOff));
+
+    private static ServiceRun Run(ShopService service, ServiceDesign design, ShopIncident incident, ulong seed, int cutOff)
     {
         ArgumentNullException.ThrowIfNull(design);
         if (!Enum.IsDefined(service) || !Enum.IsDefined(incident))
             throw new ArgumentException("Use the named values of ShopService and ShopIncident.", nameof(service));
         return design.FindProblem(service) is { } problem
             ? throw new ArgumentException(problem, nameof(design))
-            : new ServiceRun(service, design, incident, seed);
+            : new ServiceRun(service, design, incident, seed, cutOff);
     }
 
     /// <summary>Counts the anomalies of some kinds, whether or not an invariant forbids them.</summary>
@@ -96,7 +111,7 @@ public sealed partial class ServiceRun
     public Diagram DrawWorstMoment()
     {
         var moment = FindWorstMoment();
-        var replay = Deployment.Run(Service, Design, Incident, _seed, new MomentWatch(moment));
+        var replay = Deployment.Run(Service, Design, Incident, _seed, new MomentWatch(moment), _cutOff);
 
         // A request that was over before the incident began can't be blamed on it.
         var isEarlier = Incident != ShopIncident.NormalDay && moment.Kind == Never.None

@@ -5,14 +5,10 @@ using Polly;
 namespace Fundamentals.Exercises;
 
 /// <summary>
-/// Simulates a product page for half an hour, with a month's worth of faults. A customer arrives every 2 s and waits up
-/// to 300 ms. Each of the page's six parts comes from its own service, which normally responds in about 20 ms.
+/// Simulates a product page for half an hour. Each of the page's six parts comes from its own service,
+/// which normally responds in about 20 ms.
 /// </summary>
-/// <remarks>
-/// Minutes 2 to 6: <c>similar</c> is 100 times slower. 8 to 11: <c>reviews</c> is down. 13 to 16: <c>delivery</c> is
-/// down. 18 to 23: <c>price</c> is down. 25 to 28: the network drops 10% of messages.
-/// </remarks>
-public static class ProductPage
+public static partial class ProductPage
 {
     /// <summary>The outcome when every part of the page is fresh.</summary>
     public const string Whole = "whole page";
@@ -28,25 +24,17 @@ public static class ProductPage
 
     private static readonly TimeSpan End = TimeSpan.FromMinutes(30);
 
-    private static readonly TimeSpan Timeout = TimeSpan.FromMilliseconds(300);
-
     /// <summary>Gets the parts of the page, which are the names of the services as well.</summary>
     public static IReadOnlyList<string> Parts { get; } = ["title", "price", "stock", "reviews", "similar", "delivery"];
 
     /// <summary>Gets what a customer may get, from the best to the worst.</summary>
     public static IReadOnlyList<string> Outcomes { get; } = [Whole, Partial, None];
 
-    /// <summary>Runs the simulation.</summary>
+    /// <summary>Runs the half hour with your own faults and customers.</summary>
     /// <param name="design">
     /// Creates the function that loads a part by name. That function returns <see cref="Fresh"/> or a label for the
     /// fallback it used. If any part times out or is rejected, the page fails.
     /// </param>
-    /// <returns>What each customer saw.</returns>
-    public static PageLog Open(Func<Client, Func<string, Task<string>>> design) =>
-        Open(design, Break, TimeSpan.FromSeconds(2), Timeout);
-
-    /// <summary>Runs the half hour with your own faults and customers.</summary>
-    /// <param name="design">Creates the function that loads a part by name.</param>
     /// <param name="addFaults">Schedules faults for the <see cref="Parts"/> or their client, "shop".</param>
     /// <param name="customerEvery">The time between customers. Must be positive.</param>
     /// <param name="deadline">How long a customer waits for the page.</param>
@@ -73,21 +61,6 @@ public static class ProductPage
         addFaults(simulation);
         simulation.Run();
         return log;
-    }
-
-    private static void Break(Simulation simulation)
-    {
-        During(2, 6, () => simulation.Faults.Slow("similar", 100));
-        During(8, 11, () => simulation.Faults.Crash("reviews"));
-        During(13, 16, () => simulation.Faults.Crash("delivery"));
-        During(18, 23, () => simulation.Faults.Crash("price"));
-        During(25, 28, () => simulation.Network.Install(new MessageFaults { Loss = 0.1 }));
-
-        void During(int from, int to, Func<IDisposable> fault) => simulation.At(TimeSpan.FromMinutes(from), () =>
-        {
-            var active = fault();
-            simulation.At(TimeSpan.FromMinutes(to), active.Dispose);
-        });
     }
 
     private static async Task Visit(Client shop, Func<string, Task<string>> load, TimeSpan deadline, PageLog log)

@@ -60,13 +60,14 @@ internal sealed class Deployment : IDeliveryRule
     public static string DatabaseName(int region) => $"{ShopModel.Regions[region]}-db";
 
     public static Deployment Run(
-        ShopService service, ServiceDesign design, ShopIncident incident, ulong seed, MomentWatch? watch = null)
+        ShopService service, ServiceDesign design, ShopIncident incident, ulong seed, MomentWatch? watch = null,
+        int cutOff = Frankfurt)
     {
         var shop = new Deployment(service, design, incident, seed, watch);
         if (watch is not null)
             shop.Simulation.RecordState();
         shop.AddNodes();
-        shop.ScheduleFaults();
+        shop.ScheduleFaults(cutOff);
         shop.Requests.ForEach(shop.Schedule);
         shop.RunUntilSettled();
         shop._apps.ForEach(app => app.Dispose());
@@ -157,16 +158,17 @@ internal sealed class Deployment : IDeliveryRule
         Simulation.AddNode(name, node);
     }
 
-    private void ScheduleFaults()
+    private void ScheduleFaults(int cutOff)
     {
         List<ScheduledFault> faults = [];
 
         // The other Raft nodes start late, so that every design begins with its leader in Frankfurt.
         foreach (var db in Databases.Skip(1).Where(_ => Design.Replication is ReplicationMode.Raft or ReplicationMode.MultiZone))
             faults.Add(new(Fault.Pause(db.Name), TimeSpan.Zero, 1.Seconds));
-        var sides = _regionOf.ToLookup(node => Math.Sign(node.Value), node => node.Key);
+        var sides = _regionOf.Where(node => node.Value != External)
+            .ToLookup(node => node.Value == cutOff, node => node.Key);
         if (_incident is ShopIncident.Partition or ShopIncident.RegionLoss)
-            faults.Add(new(Fault.Partition(sides[0], sides[1]), ShopModel.IncidentStarts, 3.Seconds));
+            faults.Add(new(Fault.Partition(sides[true], sides[false]), ShopModel.IncidentStarts, 3.Seconds));
         new FaultSchedule(faults).Install(Simulation);
 
         if (_incident == ShopIncident.ColdCache)
@@ -175,7 +177,7 @@ internal sealed class Deployment : IDeliveryRule
             Crash(DatabaseName(Frankfurt), ShopModel.IncidentEnds, 3.Seconds);
         if (_incident != ShopIncident.RegionLoss)
             return;
-        foreach (var name in sides[Frankfurt])
+        foreach (var name in sides[true])
             Crash(name, ShopModel.IncidentEnds, downtime: null);
         Simulation.At(ShopModel.IncidentEnds, () => Requests.ForEach(one => one.IsQueued &= one.Region != Frankfurt));
 
