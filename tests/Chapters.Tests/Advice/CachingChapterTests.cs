@@ -320,7 +320,8 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         {
             await RunCellsAsync(
                 "setup", "database", "read-price", "watched-cache", "run-noon", "draw-noon", "count-queries",
-                "coalescing", "instances", "versioned-key", "shared-counter", "run-flush", "limited-page",
+                "coalescing", "instances", "versioned-key", "shared-counter", "run-flush", "draw-flush",
+                "limited-page",
                 "stampede-chart", "cold-chart", "deeper-setup");
             await RunAsync($"{UnstagedFaults.Cell}\nconst int SeedCount = {Sweep.Of(100, 40)};");
             await RunAsync(Helpers);
