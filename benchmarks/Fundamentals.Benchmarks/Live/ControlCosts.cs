@@ -48,14 +48,14 @@ internal static class ControlCosts
         ("03-pacelc", "quorum-controls", "fast"),
         ("04-consistency-models", "inversion", "inversion"),
         ("08-failure-modes", "storm-chart", "storm-chart"),
-        ("10-partitioning", "vnodes-control", "vnodes"),
+        ("10-partitioning", "vnodes-control", "vnodes-control"),
         ("12-messages", "twice", "twice"),
     ];
 
     /// <summary>Measures the book and prints a table.</summary>
     /// <param name="chromium">The browser's executable.</param>
     /// <param name="book">The address at which <c>serve</c> is running.</param>
-    /// <param name="release">The same for the release of 28 December 2026.</param>
+    /// <param name="release">The same for release ebbf8e6a.</param>
     public static async Task PrintAsync(string chromium, Uri book, Uri release)
     {
         using var playwright = await Playwright.CreateAsync();
@@ -157,13 +157,10 @@ internal static class ControlCosts
     // Adds two cities as a reader would. Running the cell compiles the edit, and fills in the first of the 25 settings.
     private static async Task<double> TryFiveReplicasAsync(ILocator place)
     {
-        var system = place.Page.Locator(".cell[data-key=system]");
-        await system.Locator(".hidden-input > summary").ClickAsync();
-        await system.Locator(".edit").ClickAsync();
-        await system.Locator(".cm-content").FillAsync("""
-            var rtt = RoundTrips.IbmCloud2024;
-            string[] cities = ["Frankfurt", "Washington DC", "Tokyo", "London", "Sydney"];
-            """);
+        var cities = place.Page.Locator(".cell[data-key=ask-all]");
+        var code = await cities.Locator(".code > pre code").TextContentAsync();
+        await cities.Locator(".edit").ClickAsync();
+        await cities.Locator(".cm-content").FillAsync(code!.Replace("\"Tokyo\"]", "\"Tokyo\", \"London\", \"Sydney\"]"));
         await place.Locator(".run").ClickAsync();
         await place.GetByText("1 of 25 tried").WaitForAsync(new() { Timeout = 300_000 });
         await Task.Delay(TimeSpan.FromSeconds(2));

@@ -88,6 +88,7 @@ input[aria-disabled] { opacity: 0.4; cursor: default; }
 input[type=range] { grid-area: 1 / 2; width: 100%; height: 1.75em; touch-action: pan-y; }
 input:not([type=range]) { flex: none; width: 1.15em; height: 1.15em; }
 .options { display: flex; flex-wrap: wrap; grid-column: 2 / -1; column-gap: 1.1em; }
+.row[role=radiogroup] > .name { align-self: start; line-height: 1.75em; }
 .options label, .toggle { display: flex; align-items: center; gap: 0.4em; min-height: 1.75em; }
 .toggle { justify-self: start; }
 .footer { display: flex; align-items: center; gap: 0.6em; margin-top: 0.1em; }
