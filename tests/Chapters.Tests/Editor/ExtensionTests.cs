@@ -177,7 +177,10 @@ public sealed class ExtensionTests
 
         var saved = await window.SavedAsync(Cap, notebook => TextOf(notebook, "serve-run") != "");
         Assert.Single(saved.Cells, cell => cell.Metadata.ContainsKey("answer") && !cell.Outputs.IsEmpty);
-        var label = await window.ScrollToAsync(window.Text.Locator(".chart[data-drawn]", new() { HasText = "AP store" }).Locator(".xtick text").First);
+
+        // Scrolling on while the chart is still being drawn would pass it.
+        await window.ScrollToAsync(window.Line("CompareSales(apSale"));
+        var label = window.Text.Locator(".chart[data-drawn]", new() { HasText = "Stalest read" }).Locator(".xtick text").First;
         var light = await label.GetAttributeAsync("style");
         await window.CommandAsync("Preferences: Toggle between Light/Dark Themes");
         await Assertions.Expect(label).Not.ToHaveAttributeAsync("style", light!, new() { Timeout = (float)Patience.Limit.TotalMilliseconds });
