@@ -54,6 +54,9 @@ public sealed class TwoEditions : IAsyncLifetime
             return;
         await BuildAsync("old");
         await BuildAsync("new");
+        // An ETag is a file's length and its date to the second, and the editions' files are equally long.
+        foreach (var file in Directory.GetFiles(Old, "*", SearchOption.AllDirectories))
+            File.SetLastWriteTimeUtc(file, File.GetLastWriteTimeUtc(file).AddMinutes(-1));
         WriteRelease();
         _playwright = await Playwright.CreateAsync();
         Assertions.SetDefaultExpectTimeout(OpenPage.Patience);
