@@ -34,10 +34,11 @@ public sealed class Lab : IAsyncDisposable
         while (true)
         {
             var port = FirstPort + (int)((uint)Interlocked.Increment(ref PortsTried) % Ports);
-            using var listener = new TcpListener(IPAddress.Loopback, port);
+            using var probe = new Socket(AddressFamily.InterNetwork, SocketType.Stream, ProtocolType.Tcp);
             try
             {
-                listener.Start();
+                // A process that is starting would briefly inherit a listening probe, and block the port.
+                probe.Bind(new IPEndPoint(IPAddress.Loopback, port));
                 return port;
             }
             catch (SocketException)

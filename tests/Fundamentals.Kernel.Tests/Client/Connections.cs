@@ -1,5 +1,3 @@
-using System.Net;
-using System.Net.Sockets;
 using System.Text.Json.Nodes;
 using Fundamentals.Kernel.Startup;
 
@@ -8,16 +6,8 @@ namespace Fundamentals.Kernel.Tests.Client;
 /// <summary>Connections to free ports of this machine.</summary>
 internal static class Connections
 {
-    public static ConnectionFile New()
-    {
-        var listeners = Enumerable.Range(0, 5).Select(_ => new TcpListener(IPAddress.Loopback, 0)).ToArray();
-        foreach (var listener in listeners)
-            listener.Start();
-        var ports = listeners.Select(listener => ((IPEndPoint)listener.LocalEndpoint).Port).ToArray();
-        foreach (var listener in listeners)
-            listener.Dispose();
-        return new ConnectionFile("127.0.0.1", ports[0], ports[1], ports[2], ports[3], ports[4], "a-secret");
-    }
+    public static ConnectionFile New() =>
+        new("127.0.0.1", Ports.Free(), Ports.Free(), Ports.Free(), Ports.Free(), Ports.Free(), "a-secret");
 
     public static string ToJson(this ConnectionFile connection) => new JsonObject
     {
