@@ -2,8 +2,9 @@
 # shellcheck shell=bash
 
 export FUNDAMENTALS_STRICT=true RunAnalyzersDuringBuild=true
-# Most programs here, the compiler above all, end before profile-guided optimization pays for itself.
-export DOTNET_TieredPGO=0
+# Most programs here, the compiler above all, end before recompiling their code pays for itself. So .NET collects
+# no profiles, and optimizes a method after 1,024 calls instead of 30.
+export DOTNET_TieredPGO=0 DOTNET_TC_CallCountThreshold=0x400
 
 # The test classes of each part. Two more parts take what these leave, so that no test is without a part: notebooks
 # has the rest of Chapters.Tests, and libraries has the rest of the other projects.
@@ -65,6 +66,7 @@ install_packages() {
     )
     # Ubuntu has no package of that name, but its machines on GitHub come with Chrome.
     command -v chromium chromium-browser google-chrome google-chrome-stable >/dev/null || packages+=(chromium)
+    if grep -qsx ID=debian /etc/os-release; then packages+=(chromium-headless-shell); fi
     dpkg -s "${packages[@]}" >/dev/null 2>&1 && return
     [ "$(id -u)" -eq 0 ] || as_root=(sudo)
     export DEBIAN_FRONTEND=noninteractive

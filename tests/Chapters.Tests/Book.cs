@@ -26,11 +26,11 @@ internal static class Book
     /// <summary>Gets the labs, as paths relative to the notebooks folder. They start real systems.</summary>
     public static TheoryData<string> Labs => [.. NotebooksIn("labs")];
 
-    /// <summary>Gets the labs that every run makes; the others take too long for that.</summary>
-    public static TheoryData<string> FirstLabs => [.. NotebooksIn("labs").Take(3)];
+    /// <summary>Gets the lab that the ci tier runs.</summary>
+    public static TheoryData<string> FirstLab => [.. NotebooksIn("labs").Take(1)];
 
     /// <summary>Gets the labs that only a full run makes.</summary>
-    public static TheoryData<string> OtherLabs => [.. NotebooksIn("labs").Skip(3)];
+    public static TheoryData<string> OtherLabs => [.. NotebooksIn("labs").Skip(1)];
 
     public static string PathOf(string notebook) => Path.Combine(Root, "notebooks", notebook);
 

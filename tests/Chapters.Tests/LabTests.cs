@@ -10,8 +10,8 @@ namespace Chapters.Tests;
 public sealed class LabTests(NewContainer container)
 {
     [Theory]
-    [MemberData(nameof(Book.FirstLabs), MemberType = typeof(Book))]
-    public Task Execute_FirstLabs_FindWhatTheirTextSays(string lab) => FindsWhatItsTextSaysAsync(lab);
+    [MemberData(nameof(Book.FirstLab), MemberType = typeof(Book))]
+    public Task Execute_FirstLab_FindsWhatItsTextSays(string lab) => FindsWhatItsTextSaysAsync(lab);
 
     [Theory]
     [MemberData(nameof(Book.OtherLabs), MemberType = typeof(Book))]
