@@ -7,17 +7,18 @@ namespace Chapters.Tests;
 /// <summary>What is committed is what a run gives, on this machine too.</summary>
 public sealed class VerifyTests
 {
-    public static TheoryData<string> SolutionsAndChallenges =>
-        [.. Book.Notebooks.Select(row => row.Data).Where(name => name.Contains('/'))];
+    private const string FirstChapter = "00-start-here.ipynb";
+
+    public static TheoryData<string> OtherNotebooks =>
+        [.. Book.Notebooks.Select(row => row.Data).Where(name => name != FirstChapter)];
+
+    [Fact]
+    public Task Verify_FirstChapter_IsAsCommitted() => VerifyAsync(FirstChapter);
 
     [Theory]
-    [MemberData(nameof(Book.Chapters), MemberType = typeof(Book))]
-    public Task Verify_Chapter_IsAsCommitted(string notebook) => VerifyAsync(notebook);
-
-    [Theory]
-    [MemberData(nameof(SolutionsAndChallenges))]
+    [MemberData(nameof(OtherNotebooks))]
     [Trait("Runs", "InCi")]
-    public Task Verify_SolutionsOrChallenge_IsAsCommitted(string notebook) => VerifyAsync(notebook);
+    public Task Verify_OtherNotebook_IsAsCommitted(string notebook) => VerifyAsync(notebook);
 
     private static async Task VerifyAsync(string notebook)
     {
