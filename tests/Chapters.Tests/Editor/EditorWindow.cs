@@ -24,10 +24,11 @@ internal sealed class EditorWindow(IPage page, string workspace)
 
     /// <summary>Trusts the folder as the notebook says to, by running its first code cell.</summary>
     /// <param name="addition">What to type at the end of that line first.</param>
-    public async Task TrustAsync(string addition = "")
+    /// <param name="direction">-1 if the notebook starts with that cell, because a search below could pass it.</param>
+    public async Task TrustAsync(string addition = "", int direction = 1)
     {
         await page.GetByLabel("Restart C#").First.WaitForAsync();
-        await (await ScrollToAsync(Line("#!import"))).ClickAsync();
+        await (await ScrollToAsync(Line("#!import"), direction)).ClickAsync();
         await page.Keyboard.PressAsync("End");
         await page.Keyboard.InsertTextAsync(addition);
         await page.Keyboard.PressAsync("Control+Enter");

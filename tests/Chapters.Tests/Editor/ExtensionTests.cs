@@ -131,7 +131,7 @@ public sealed class ExtensionTests
             .WithMetadata("mutations", new JsonObject());
         (await NotebookRunner.RunAsync(notebook, new(), TestContext.Current.CancellationToken)).Document.Save(path);
         var window = await server.OpenAsync(name);
-        await window.TrustAsync("\nusing System.Text;");
+        await window.TrustAsync("\nusing System.Text;", direction: -1);
         var panel = window.Text.Locator("control-panel");
         var slider = panel.GetByRole(AriaRole.Slider, new() { Name = "People" });
 
