@@ -13,7 +13,7 @@ public static class GridChart
     private const int MaxColumnsWithWords = 10;
 
     // The third word's color is vermilion, which is reserved for failures.
-    private static readonly string[] Colors = [Palette.FaintGrey, Palette.ColorOf(0), Palette.ColorOf(4), Palette.ColorOf(1), Palette.ColorOf(2)];
+    private static readonly string[] Colors = [Palette.FaintGrey, Palette.ColorOf(0), Palette.ColorOf(4), Palette.Harm, Palette.ColorOf(2)];
 
     /// <summary>Draws the table.</summary>
     /// <param name="title">The title.</param>

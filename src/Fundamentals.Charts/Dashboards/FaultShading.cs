@@ -52,7 +52,7 @@ internal sealed class FaultShading
             ("fillcolor", FaultSpan.FillOf(FaultKind.Partition)),
 
             // The outline keeps a brief fault visible.
-            ("line", Attributes.Of(("color", Palette.ColorOf(1)), ("width", 0.5))));
+            ("line", Attributes.Of(("color", Palette.Harm), ("width", 0.5))));
 
     private int HeightFrom(int first) => _rows.Skip(first).Sum(row => row.Name.Height + Padding);
 

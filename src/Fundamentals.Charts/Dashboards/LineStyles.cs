@@ -18,7 +18,7 @@ internal sealed class LineStyles
     // A baseline usually comes first, and then the line that matters. Neighbors differ in width as well as color.
     private static readonly (string Color, double Width)[] Others =
     [
-        (Palette.Ink, 1.5), (Palette.ColorOf(0), 3), (Palette.PurpleText, 1.5), (Palette.GreenText, 3),
+        (Palette.Ink, 1.5), (Palette.ColorOf(0), 3), (Hue.Purple.Line.Light, 1.5), (Hue.Green.Line.Light, 3),
         (Palette.ColorOf(4), 2), (Palette.Reference, 3),
     ];
 
@@ -48,7 +48,7 @@ internal sealed class LineStyles
     }
 
     /// <summary>Gives the line's color, in a darker shade if small text isn't readable in it.</summary>
-    public string TextColorOf(Series line) => ColorOf(line) == Palette.ColorOf(4) ? Palette.AmberText : ColorOf(line);
+    public string TextColorOf(Series line) => ColorOf(line) == Palette.ColorOf(4) ? Palette.Waiting : ColorOf(line);
 
     public DynamicObj.DynamicObj Of(Series line) =>
         Attributes.Of(("color", ColorOf(line)), ("width", LookOf(line).Width), ("dash", LookOf(line).Dash));

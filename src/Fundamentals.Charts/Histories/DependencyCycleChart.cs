@@ -117,7 +117,7 @@ public static class DependencyCycleChart
         {
             var color = dependency.Kind switch
             {
-                DependencyKind.ReadWrite => Palette.ColorOf(1),
+                DependencyKind.ReadWrite => Palette.Harm,
                 DependencyKind.Process or DependencyKind.RealTime => Palette.Reference,
                 _ => Palette.ColorOf(0),
             };

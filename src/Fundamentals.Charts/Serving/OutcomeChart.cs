@@ -16,9 +16,9 @@ public static class OutcomeChart
     private static readonly string[][] Colors =
     [
         [Palette.ColorOf(0)],
-        [Palette.ColorOf(0), Palette.ColorOf(1)],
-        [Palette.ColorOf(0), Palette.ColorOf(5), Palette.ColorOf(1)],
-        [Palette.ColorOf(0), Palette.ColorOf(5), Palette.ColorOf(4), Palette.ColorOf(1)],
+        [Palette.ColorOf(0), Palette.Harm],
+        [Palette.ColorOf(0), Palette.ColorOf(5), Palette.Harm],
+        [Palette.ColorOf(0), Palette.ColorOf(5), Palette.ColorOf(4), Palette.Harm],
     ];
 
     /// <summary>Draws the outcomes.</summary>

@@ -1,5 +1,3 @@
-using System.Collections.Immutable;
-
 namespace Fundamentals.Charts;
 
 /// <summary>
@@ -12,27 +10,14 @@ public static class DarkPalette
     public const string Paper = "#17191b";
 
     /// <summary>The text color in dark mode.</summary>
-    public const string Ink = "#e3e6e9";
+    public const string Ink = "#e4e1da";
 
-    // Blue and black are too dark for this background. Light text stays readable on the gray, and tints keep their hue.
-    private static readonly ImmutableArray<KeyValuePair<string, string>> All =
+    private static readonly KeyValuePair<string, string>[] All =
     [
-        new(Palette.Paper, Paper),
-        new(Palette.Ink, Ink),
-        new(Palette.Quiet, "#7c858d"),
-        new(Palette.Grid, "#2c3136"),
-        new(Palette.Reference, "#98a3ae"),
-        new("#0072b2", "#1f86cc"),
-        new("#000000", "#7d8790"),
-        new(Palette.FaintBlue, "#1d3345"),
-        new(Palette.FaintGreen, "#17382e"),
-        new(Palette.FaintRed, "#47291a"),
-        new(Palette.FaintGrey, "#24292e"),
-        new(Palette.DeepBlue, "#cfe8ff"),
-        new(Palette.FaultText, "#ff9d6b"),
-        new(Palette.PurpleText, "#d98fce"),
-        new(Palette.GreenText, "#2fbf96"),
-        new(Palette.AmberText, "#e8a91c"),
+        .. Hue.Versions.Concat([Hue.Fault, Hue.Empty, Hue.Neutral, Hue.Variable])
+            .SelectMany(hue => new[] { hue.Line, hue.Fill, hue.Stripe })
+            .Concat([Charts.Ink.Period, Charts.Ink.ScaleEnd])
+            .Distinct().Select(ink => KeyValuePair.Create(ink.Light, ink.Dark)),
     ];
 
     /// <summary>Gets the colors that change and their counterparts, both as lowercase <c>#rrggbb</c>.</summary>

@@ -180,7 +180,7 @@ public sealed class DashboardRunTests
             .Where(label => label["font"]!["color"].Text() == Palette.FaultText);
 
         Assert.Equal(["stays down", "stall"], red.Select(label => label["text"].Text()));
-        Assert.DoesNotContain(Palette.ColorOf(1), lines.Select(line => line!["line"]!["color"].Text()));
+        Assert.DoesNotContain(Palette.Harm, lines.Select(line => line!["line"]!["color"].Text()));
         Assert.Equal(12, lines.Select(line => line!["line"]!.ToJsonString()).Distinct(StringComparer.Ordinal).Count());
     }
 

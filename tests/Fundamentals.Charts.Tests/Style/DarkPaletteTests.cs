@@ -13,27 +13,22 @@ public sealed partial class DarkPaletteTests
             Assert.True(Palette.ContrastOf(DarkPalette.Ink, DarkPalette.Of(ground)) >= 7, ground);
     }
 
-    // The ground is vermilion, of which an eighth covers the paper.
     [Fact]
     public void Of_NameOfAFault_HasTheContrastWcagAsksForOnItsGround()
     {
-        Assert.True(Palette.ContrastOf(Palette.FaultText, Tinted(Palette.Paper)) >= 4.5);
-        Assert.True(Palette.ContrastOf(DarkPalette.Of(Palette.FaultText), Tinted(DarkPalette.Paper)) >= 4.5);
-
-        static string Tinted(string paper) => "#" + string.Concat(new[] { 1, 3, 5 }.Select(at =>
-            $"{(int)Math.Round((0.13 * Channel(Palette.ColorOf(1), at)) + (0.87 * Channel(paper, at))):x2}"));
-        static int Channel(string color, int at) => Convert.ToInt32(color.Substring(at, 2), 16);
+        Assert.True(Palette.ContrastOf(Palette.Harm, Palette.FaintRed) >= 4.5);
+        Assert.True(Palette.ContrastOf(DarkPalette.Of(Palette.Harm), DarkPalette.Of(Palette.FaintRed)) >= 4.5);
     }
 
     [Fact]
-    public void Of_EveryColor_StandsOutAndKeepsItsTextReadable()
-    {
-        foreach (var color in Palette.Colors.Append(Palette.Quiet))
-        {
-            Assert.True(Palette.ContrastOf(DarkPalette.Of(color), DarkPalette.Paper) >= 4.4, color);
-            Assert.True(Palette.ContrastOf(Palette.TextOn(color), DarkPalette.Of(color)) >= 3.5, color);
-        }
-    }
+    public void Of_EveryColor_KeepsItsTextReadable() =>
+        Assert.All(DarkPalette.Counterparts, pair =>
+            Assert.True(Palette.ContrastOf(DarkPalette.Of(Palette.TextOn(pair.Key)), pair.Value) >= 4.5));
+
+    [Fact]
+    public void Of_LineColors_StandOut() =>
+        Assert.All(Palette.Colors.Append(Palette.Harm), color =>
+            Assert.True(Palette.ContrastOf(DarkPalette.Of(color), DarkPalette.Paper) >= 4.4, color));
 
     [Fact]
     public void Of_TextOnAColor_Stays() =>
@@ -42,11 +37,18 @@ public sealed partial class DarkPaletteTests
     [Fact]
     public void Counterparts_TwoColors_DoNotBecomeOne()
     {
-        var all = Palette.Colors.Concat([Palette.Paper, Palette.Ink, Palette.Quiet, Palette.Grid, Palette.Reference, Palette.FaintBlue, Palette.FaintGreen, Palette.FaintRed, Palette.FaintGrey, Palette.DeepBlue, Palette.FaultText])
-            .Concat([Palette.PurpleText, Palette.GreenText, Palette.AmberText]).ToList();
+        Assert.Distinct(DarkPalette.Counterparts.Select(pair => pair.Key));
+        Assert.Distinct(DarkPalette.Counterparts.Select(pair => pair.Value));
+    }
 
-        Assert.Equal(all.Count, all.Select(DarkPalette.Of).Distinct(StringComparer.Ordinal).Count());
-        Assert.All(DarkPalette.Counterparts, pair => Assert.Contains(pair.Key, all));
+    // A style sheet can't refer to the palette.
+    [Fact]
+    public void DiagramViewer_UsesThePalettesColors()
+    {
+        var styles = File.ReadAllText(Path.Combine(Repository(), "src", "FrontEnd", "shared", "diagram", "styles.ts"));
+
+        Assert.All([Palette.Ink, Palette.Neutral, Palette.Paper, Palette.Success], color =>
+            Assert.Contains($"light-dark({color}, {DarkPalette.Of(color)})", styles));
     }
 
     // A colour that a chart brings along by itself has no counterpart, and would be drawn for white paper in the dark.

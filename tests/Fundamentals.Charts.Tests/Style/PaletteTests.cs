@@ -17,10 +17,8 @@ public sealed class PaletteTests
     }
 
     [Fact]
-    public void Colors_AreThoseOfOkabeAndIto() =>
-        Assert.Equal(
-            ["#000000", "#0072b2", "#009e73", "#56b4e9", "#cc79a7", "#d55e00", "#e69f00", "#f0e442"],
-            Palette.Colors.Order(StringComparer.Ordinal));
+    public void Colors_AreDistinct_AndNoneMeansHarm() =>
+        Assert.Equal(8, Palette.Colors.Except([Palette.Harm, Palette.FaintRed]).Count());
 
     [Fact]
     public void FirstThree_OnPaper_HaveTheContrastOfGraphics()

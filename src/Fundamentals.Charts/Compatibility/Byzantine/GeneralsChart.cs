@@ -63,7 +63,7 @@ public static partial class GeneralsChart
             ("y", scenario.Generals.Select(general => PlaceOf(general).Y).ToArray()),
             ("marker", Attributes.Of(
                 ("size", 26),
-                ("color", scenario.Generals.Select(general => scenario.Traitors.Contains(general) ? Palette.ColorOf(1) : Palette.Reference).ToArray()),
+                ("color", scenario.Generals.Select(general => scenario.Traitors.Contains(general) ? Palette.Harm : Palette.Reference).ToArray()),
                 ("symbol", scenario.Generals.Select(general => scenario.Traitors.Contains(general) ? "x" : "circle").ToArray()))),
             ("hoverinfo", "text"),
             ("hovertext", scenario.Generals.Select(general => PlotlyText.Literal(RoleOf(general))).ToArray()));

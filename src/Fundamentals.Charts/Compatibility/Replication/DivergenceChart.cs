@@ -90,7 +90,7 @@ public static partial class DivergenceChart
             ("y1", 1),
             ("x0", clock.Of(span.From)),
             ("x1", clock.Of(span.To)),
-            ("line", Attributes.Of(("color", Palette.ColorOf(1)), ("width", 2), ("dash", "dash"))))).ToArray()),
+            ("line", Attributes.Of(("color", Palette.Harm), ("width", 2), ("dash", "dash"))))).ToArray()),
         ("annotations", faults.Select(span => Attributes.Of(
             ("text", $"<b>{PlotlyText.Literal(span.Fault.ToString())}</b>"),
             ("x", (clock.Of(span.From) + clock.Of(span.To)) / 2),

@@ -84,7 +84,7 @@ internal static class Arrows
         ("mode", "markers"),
         ("x", gone.Select(arrow => arrow.X1).ToArray()),
         ("y", gone.Select(arrow => arrow.Y1).ToArray()),
-        ("marker", Attributes.Of(("color", Palette.ColorOf(1)), ("symbol", "x"), ("size", 10), ("line", Attributes.Of(("color", Palette.Paper), ("width", 1))))),
+        ("marker", Attributes.Of(("color", Palette.Harm), ("symbol", "x"), ("size", 10), ("line", Attributes.Of(("color", Palette.Paper), ("width", 1))))),
         ("hoverinfo", "text"),
         ("hovertext", gone.Select(arrow => Hover(arrow.Flight, scale)).ToArray()),
         ("showlegend", true));

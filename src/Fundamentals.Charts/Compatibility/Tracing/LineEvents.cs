@@ -15,7 +15,7 @@ internal static class LineEvents
             yield return Line(i, scale);
         if (Marks(scene, scale, events, TraceKind.Timer, "timer", "line-ns-open", 12, Palette.Ink) is { } timers)
             yield return timers;
-        if (Marks(scene, scale, events, TraceKind.Timeout, "timeout", "hourglass", 9, Palette.ColorOf(1)) is { } timeouts)
+        if (Marks(scene, scale, events, TraceKind.Timeout, "timeout", "hourglass", 9, Palette.Harm) is { } timeouts)
             yield return timeouts;
         if (Marks(scene, scale, events, TraceKind.Note, "note", "diamond", 8, Palette.Ink) is { } notes)
             yield return notes;

@@ -38,7 +38,7 @@ public static partial class MessageCountChart
         (string Name, string Color, Func<MessageCount, int> Of)[] fates =
         [
             ("arrived", Palette.ColorOf(0), count => count.Delivered),
-            ("dropped", Palette.ColorOf(1), count => count.Dropped),
+            ("dropped", Palette.Harm, count => count.Dropped),
             ("still in flight", Palette.Quiet, count => count.UnderWay),
         ];
         var widest = counts.Max(count => count.Total);
