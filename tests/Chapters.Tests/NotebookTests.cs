@@ -9,7 +9,6 @@ namespace Chapters.Tests;
 public sealed class NotebookTests
 {
     private const int MaxLinesOfACell = 28;
-    private const int MaxLinesOfADesign = 55;
     private const int MaxLinesOfAFoldedCell = 60;
     private const int MaxLinesOfANode = 280;
 
@@ -46,7 +45,6 @@ public sealed class NotebookTests
             cell => Assert.InRange(LinesOf(cell), 1, LimitOf(cell)));
 
         int LimitOf(Cell cell) => HoldsANode(cell) ? MaxLinesOfANode
-            : cell.HasTag("design") ? MaxLinesOfADesign
             : cell.HasTag("hide-input") ? MaxLinesOfAFoldedCell : MaxLinesOfACell;
 
         // A folded cell's first line is its title.

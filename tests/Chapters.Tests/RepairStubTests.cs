@@ -7,13 +7,13 @@ namespace Chapters.Tests;
 public sealed class RepairStubTests
 {
     [Theory]
-    [InlineData("01-fallacies", "cluster", "ex5-stub", "an order is charged twice")]
-    [InlineData("02-cap", "heartbeat-store", "ex5-stub", "the seat is sold twice")]
+    [InlineData("01-fallacies", "cluster-messages", "ex5-stub", "an order is charged twice")]
+    [InlineData("02-cap", "heartbeat-messages", "ex5-stub", "the seat is sold twice")]
     [InlineData("04-consistency-models", "database", "ex6-stub", "Ann's saved edit vanishes")]
     [InlineData("17-design", "parts", "ex5-stub", "the stock agree")]
     [InlineData("18-on-call", "setup", "ex2-stub", "two parcels get the same locker")]
     [InlineData("18-on-call", "phone-quorum", "ex4-stub", "a load misses the saved number")]
-    [InlineData("18-on-call", "setup", "ex6-stub", "a top-up that isn't due")]
+    [InlineData("18-on-call", "wallet-databases", "ex6-stub", "a top-up that isn't due")]
     public async Task Stub_WithoutItsThrow_DoesTheHarm(string chapter, string needs, string stub, string harm)
     {
         await using var session = new Session($"{chapter}.ipynb");

@@ -21,6 +21,7 @@ internal static class PaymentCluster
     {
         Harm = "Ann is charged twice",
         Build = Build,
+        BuildAsReleased = () => PaymentsWithoutLedger.Build(PayForAnn),
         Duration = 10.Seconds,
         WhenSolved = "Nothing that the servers remembered could stop the second charge.",
         WhyNot = ExplainSurvival,
@@ -98,12 +99,14 @@ internal static class PaymentCluster
     {
         var sim = new Simulation(seed: 1, latency: 30.Milliseconds, timeout: 1.Seconds);
         var charges = Deploy(sim, Original);
-        sim.AddUser("shop", async shop =>
-        {
-            await PayOrder(shop, AnnsOrder);
-            return "reports Paid";
-        });
+        sim.AddUser("shop", PayForAnn);
         return (sim, () => charges.Count > 1);
+    }
+
+    private static async Task<string> PayForAnn(Client shop)
+    {
+        await PayOrder(shop, AnnsOrder);
+        return "reports Paid";
     }
 
     private static void RunOrders(Shoppers shoppers, Design design)
@@ -156,7 +159,7 @@ internal static class PaymentCluster
             .Skip(1).Select(charge => charge.Id).ToHashSet();
         return Lifelines.Of(sim.Trace, $"The {sim.Outcome}", new()
         {
-            Order = ["shop", First, Second, LedgerName],
+            Order = ["shop", .. sim.Trace.Nodes],
             MaxSentences = 1,
             ExplainHarm = happened => repeats.Contains(happened.Id) ? "The ledger adds a second charge." : null,
         });

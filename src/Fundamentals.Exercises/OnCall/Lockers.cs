@@ -78,7 +78,7 @@ internal static class Lockers
         }
         catch (TimeoutException)
         {
-            return await api.Call<int>(Second, new Assign(parcel), timeout: 500.Milliseconds);
+            return await api.Call<int>(Second, new Assign(parcel));
         }
     }
 

@@ -22,7 +22,7 @@ internal static class LongOutages
         var pairs = cuts.SelectMany((first, index) =>
             cuts.Skip(index + 1).Select(second => new FaultSchedule(first, second)));
         return Singles(calm).Concat(cuts).Select(fault => new FaultSchedule(fault))
-            .Concat(pairs).Concat(LateRetries(calm)).Concat(Laggards(calm, run));
+            .Concat(pairs).Concat(LateRetries(calm)).Concat(Laggards(calm, run)).Concat(Stragglers(calm, run));
     }
 
     /// <summary>Cuts each link that a run uses, in one direction.</summary>
@@ -59,6 +59,25 @@ internal static class LongOutages
         let others = DeliveriesIn(lossy.Simulation.Trace).Where(step => step.At < next.Start)
             .Select(step => step.Node).Intersect(calm.Nodes).Except([each.Step.Node])
         select new FaultSchedule([loss, .. others.Select(node => Lasting(Fault.Crash(node), next.Start))]);
+
+    // A node restarts while its request is in flight, and that request arrives between two of its next ones.
+    private static IEnumerable<FaultSchedule> Stragglers(Trace calm, Func<FaultSchedule, Shoppers> run)
+    {
+        var requests = StepsIn(calm).Where(each => each.Step.Message is { Request: > 0 } message
+            && calm.Nodes.Contains(message.From));
+        foreach (var (step, number) in requests)
+        {
+            var from = step.Message!.From;
+            FaultSchedule LateBy(TimeSpan delay) => new(
+                new ScheduledFault(Fault.DelayMessage(from, step.Node, delay, number: number), TimeSpan.Zero),
+                new ScheduledFault(Fault.Crash(from), step.At, 20.Milliseconds));
+
+            var successors = DeliveriesIn(run(LateBy(Length)).Simulation.Trace)
+                .Where(next => next.At > step.At && next.Node == step.Node && next.Message!.From == from);
+            foreach (var next in successors.Take(2))
+                yield return LateBy(next.At - step.At + 1.Milliseconds);
+        }
+    }
 
     // The first two deliveries of each type to a node, so that heartbeats don't multiply the runs.
     private static IEnumerable<(TraceEvent Step, int Number)> StepsIn(Trace calm) => DeliveriesIn(calm)

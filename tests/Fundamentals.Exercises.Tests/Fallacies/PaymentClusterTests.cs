@@ -1,3 +1,4 @@
+using Fundamentals.Networking;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Tests.Fallacies;
@@ -8,6 +9,9 @@ public sealed class PaymentClusterTests() : AnswerTests<Action<Simulation>>(Chap
     [
         sim => sim.Faults.PartitionOneWay(["pay-1"], ["shop", "pay-2"]),
         sim => sim.Faults.Slow("pay-1", 7),
+
+        // This answer predates the ledger.
+        sim => sim.Network.Install(message => message.From == "pay-1" ? DeliveryDecision.Drop("lost") : null),
         sim => sim.Faults.PartitionOneWay("ledger", "pay-1"),
         sim =>
         {
@@ -29,6 +33,7 @@ public sealed class PaymentClusterTests() : AnswerTests<Action<Simulation>>(Chap
         ("never retried", sim => sim.Faults.Slow("pay-1", 3)),
         ("already had the key", sim => sim.Faults.PartitionOneWay("pay-1", "shop")),
         ("pay-1 never handled", sim => sim.Faults.Crash("pay-1")),
+        ("didn't both reach the ledger", sim => sim.Faults.Partition("pay-1", "ledger")),
         ("pay-1 never handled", sim => sim.Faults.Pause("pay-1")),
         ("pay-2 never handled", sim =>
         {

@@ -34,6 +34,7 @@ public sealed class TopUpsTests() : RepairTests<Parts>(Chapter18.RepairTopUps, N
         ["reading from the primary"] = (NotDue, Job("primary", Version)),
         ["that, slowly"] = (NotDue, Job("primary", Version, periodSeconds: 10)),
         ["a key for each minute"] = (NotDue, Job("primary", (app, _) => $"{app.Now.Minute}")),
+        ["counting in a second read"] = (NotDue, Job("primary", TopUps, readsTwice: true)),
         ["crediting first"] = ("what Ann has paid for", Job("primary", TopUps, creditsFirst: true)),
         ["one key for good"] = ("served", Job("replica", (_, _) => "Ann")),
         ["never topping up"] = ("served", Original with { Billing = _ => { } }),
@@ -47,7 +48,9 @@ public sealed class TopUpsTests() : RepairTests<Parts>(Chapter18.RepairTopUps, N
 
     private static string Version(Service app, int[] entries) => $"{entries.Length}";
 
-    private static Parts Job(string source, Func<Service, int[], string> keyOf, int periodSeconds = 1, bool creditsFirst = false)
+    private static Parts Job(
+        string source, Func<Service, int[], string> keyOf,
+        int periodSeconds = 1, bool creditsFirst = false, bool readsTwice = false)
     {
         return (app => app.Every(periodSeconds.Seconds, () => TopUp(app)), Primary, Replica);
 
@@ -56,6 +59,8 @@ public sealed class TopUpsTests() : RepairTests<Parts>(Chapter18.RepairTopUps, N
             var entries = await app.Call<int[]>(source, "load");
             if (entries.Sum() >= 5)
                 return;
+            if (readsTwice)
+                entries = await app.Call<int[]>(source, "load");
             var charge = new Charge(keyOf(app, entries), "Ann", 2000);
             await app.Call(creditsFirst ? "primary" : "bank", charge);
             await app.Call(creditsFirst ? "bank" : "primary", charge);
