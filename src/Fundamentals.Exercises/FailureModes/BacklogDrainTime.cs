@@ -43,9 +43,9 @@ internal static class BacklogDrainTime
             new("Your function returns a negative time. The backlog shrinks by capacity - load per second, not "
                 + "by load - capacity.")
                 { OnlyWhere = attempt => attempt.Is(attempt.Case.Line / (attempt.Case.Load - attempt.Case.Capacity)) },
-            new("Your function returns zero or the length of the outage. The drain time also depends on how "
-                + "many requests queued up and how much spare capacity the server has.",
-                _ => 0, one => one.Seconds),
+            new("Your function returns the length of the outage. The drain time also depends on how many requests "
+                + "queued up and how much spare capacity the server has.",
+                one => one.Seconds),
             new("Your function returns the same number in every case. The result depends on outage, load and "
                 + "capacity.")
                 { When = Attempts.AreAlike },

@@ -49,8 +49,8 @@ internal static class OutboxTrace
             + "passes on that span's own ID. A hop that has no span passes on what it received.",
         Mistakes =
         [
-            new("Your function throws when StartActivity returns null, so that order is never published. Tracing "
-                + "must not decide whether a message is sent.")
+            new("Your function throws only when the trace isn't recorded, which is also when StartActivity can return "
+                + "null. Tracing must not decide whether a message is sent.")
                 { OnlyWhere = attempt => attempt.Threw && !attempt.Case.IsRecorded },
         ],
     };
@@ -58,12 +58,18 @@ internal static class OutboxTrace
     private static Finding Relay(Action<ActivitySource, string, Action<string?>> answer, Row row)
     {
         List<Activity> started = [];
+        var isSpanRefused = false;
         List<(string? Header, bool IsInSpan)> published = [];
         using var source = new ActivitySource("Fundamentals.OutboxTrace");
         using var listener = new ActivityListener
         {
             ShouldListenTo = candidate => candidate == source && row.Tracing != Tracing.Off,
-            Sample = (ref options) => Sample(options.Parent, row.Tracing),
+            Sample = (ref options) =>
+            {
+                var decision = Sample(options.Parent, row.Tracing);
+                isSpanRefused |= decision == ActivitySamplingResult.None;
+                return decision;
+            },
             ActivityStarted = started.Add,
         };
         ActivitySource.AddActivityListener(listener);
@@ -72,7 +78,11 @@ internal static class OutboxTrace
         answer(source, row.Saved, header => published.Add((header, started.Exists(span => !span.IsStopped))));
 
         if (started is [] && !row.IsRecorded)
-            return CheckWithoutSpan(published.ConvertAll(message => message.Header), row) ?? new(ExpectedWithoutSpan);
+        {
+            return CheckWithoutSpan(published.ConvertAll(message => message.Header), row, isSpanRefused)
+                ?? new(ExpectedWithoutSpan);
+        }
+
         if (started is not [var relaySpan])
             return new($"{started.Count} spans", "Start exactly one span, with source.StartActivity.");
         if (published is not [var message])
@@ -93,11 +103,11 @@ internal static class OutboxTrace
             : ActivitySamplingResult.None;
     }
 
-    private static Finding? CheckWithoutSpan(List<string?> headers, Row row)
+    private static Finding? CheckWithoutSpan(List<string?> headers, Row row, bool isSpanRefused)
     {
-        var cause = row.Tracing == Tracing.Off
-            ? "StartActivity returns null when nothing is listening"
-            : "StartActivity returns null for an unsampled parent that wasn't parsed with isRemote: true";
+        var cause = row.Tracing == Tracing.Off ? "StartActivity returns null when nothing is listening"
+            : isSpanRefused ? "StartActivity returns null for an unsampled parent that wasn't parsed with isRemote: true"
+            : "No span is started for an unsampled trace";
         return headers switch
         {
             [var header] when header == row.Saved => null,
@@ -138,8 +148,8 @@ internal static class OutboxTrace
 
         if (!ActivityContext.TryParse(header, traceState: null, out var sent))
         {
-            return new("the consumer starts a new trace", "The header isn't a valid traceparent. A trace ID or a span "
-                + "ID alone isn't enough, because the consumer needs both.");
+            return new("the consumer starts a new trace", $"The header, {Results.Write(header)}, isn't a valid "
+                + "traceparent. Send your span's Id, which holds both the trace ID and the span ID.");
         }
 
         return sent.TraceId == span.TraceId && sent.SpanId == span.SpanId

@@ -34,7 +34,7 @@ internal static class FallbackRules
         Write = words => words.Count == 0 ? "[], no page" : Results.WriteList(words, word => word ?? "null"),
         WhenSolved = "The page now degrades gracefully and fails only when an essential part has no fallback. Which "
             + "parts are essential, and how stale each may be, are product decisions.",
-        WhenWrong = "Your function chooses the wrong content for this page.",
+        WhenWrong = "Your function returns a different list than the rules give.",
         Mistakes =
         [
             new("Your function fails the page because of an optional part. Label that part \"unavailable\" and "
@@ -43,6 +43,12 @@ internal static class FallbackRules
             new("Your function shows the page without an essential part. A customer can't buy a book that has "
                 + "no price, so return an empty list.",
                 moment => [.. moment.Parts.Select(Word)]),
+            new("Your function stops at an essential part that is unavailable, but still returns the labels up to "
+                + "there. The list has to be empty, so check the essential parts before you return or yield a label.",
+                moment => [.. moment.Parts.TakeWhile(IsShown).Select(Word)],
+                moment => [.. moment.Parts.Take(moment.Parts.TakeWhile(IsShown).Count() + 1).Select(Word)]),
+            new("Your function leaves out the optional parts that are unavailable. Return one label for each part.",
+                moment => [.. moment.Shown(Word).Where(word => word != "unavailable")]),
             new("Your function serves cached values that are too stale. A customer who sees last week's price "
                 + "will expect to pay it, so ignore values older than MaxAge.",
                 moment => moment.Shown(part => !part.Answered && part.CopyAge is not null ? "cached" : Word(part))),
@@ -70,6 +76,8 @@ internal static class FallbackRules
         { HasDefault: true } => "default",
         _ => "unavailable",
     };
+
+    private static bool IsShown(PagePart part) => !part.IsEssential || Word(part) != "unavailable";
 
     private static IEnumerable<Moment> Drawn()
     {

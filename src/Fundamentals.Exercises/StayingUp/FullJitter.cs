@@ -55,8 +55,8 @@ internal static class FullJitter
                 one => one.Delays(random => random * one.Longest)),
             new("Your backoff grows linearly. It should double with each retry.",
                 one => one.Delays(random => random * Math.Min(Most, First * one.Number))),
-            new("Your function is wrong only for large retry counts, which suggests integer overflow: 100 * 2³¹ "
-                + "doesn't fit in an int, and shifts wrap around. Compute with double.")
+            new("Your function is wrong only for large retry counts, where the backoff should stay at the cap. "
+                + "Before the cap, it can be too big for an int, a long or a TimeSpan, but not for a double.")
                 { OnlyWhere = attempt => attempt.Case.Number > 20 },
         ],
     };

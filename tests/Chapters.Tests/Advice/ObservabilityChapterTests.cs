@@ -131,6 +131,54 @@ public sealed class ObservabilityChapterTests(ObservabilityChapterTests.Chapter 
                 .Single()
             """));
 
+    [Theory]
+    [InlineData("await Task.CompletedTask; throw new IOException();")]
+    [InlineData("Func<int> read = () => throw new IOException(); read();")]
+    [InlineData("Func<Task> read = async () => throw new IOException(currency); await read();")]
+    [InlineData("async Task Read() => throw new IOException(); await Read();")]
+    public async Task GetFingerprint_OfCompilerGeneratedCode_SurvivesAnEditAboveIt(string body)
+    {
+        foreach (var above in new[] { "", "public void Added() { }" })
+        {
+            Assert.Equal("IOException in Rates.GetRate", await chapter.RunAsync($$"""
+                class Rates { {{above}} public async Task GetRate(string currency) { {{body}} } }
+                GetFingerprint(new Rates().GetRate("GBP").Exception!.InnerException!)
+                """));
+        }
+    }
+
+    [Fact]
+    public async Task BrokenRun_RepeatsAnnsWait_InTwoTracesThatLookFast() => Assert.Equal("True True", await chapter.RunAsync("""
+        var annsSpans = brokenRun.Spans.Where(span => span.TraceId == sent || span.TraceId == received);
+        $"{brokenRun.WaitsMs[annsOrder] == today.WaitsMs[annsOrder]} {annsSpans.All(span => span.Duration < 300.Milliseconds)}"
+        """));
+
+    // With a bucket boundary at the threshold, the estimate is on the right side of it however coarse the buckets are.
+    [Theory]
+    [InlineData(60)]
+    [InlineData(600)]
+    [InlineData(1200)]
+    public async Task RecommendedBuckets_AtAnyTraffic_TellWhichReleaseMissesTheObjective(int orderCount)
+    {
+        var boundaries = ReaderSession.ListingsOf("14-observability.ipynb", "at-work")[1].Split('[', ']')[1];
+
+        Assert.Equal("False True", await chapter.RunAsync($$"""
+            var waits = RunShop(MakeOrders(seed: 1, {{orderCount}})).WaitsMs;
+            bool MissesObjective(int release)
+            {
+                var sim = new Simulation(seed: 1);
+                using var metrics = sim.RecordMetrics(every: 1.Seconds);
+                var histogram = metrics.Meter.CreateHistogram<double>(
+                    "wait", unit: "s", advice: new() { HistogramBucketBoundaries = [{{boundaries}}] });
+                foreach (var wait in waits.Where(wait => GetRelease(wait.Key.PlacedAt) == release))
+                    histogram.Record(wait.Value / 1000);
+                sim.RunFor(1.5.Seconds);
+                return metrics.Percentile("wait", 0.99)[0].Points[0].Y > 1;
+            }
+            $"{MissesObjective(41)} {MissesObjective(42)}"
+            """));
+    }
+
     [Fact]
     public async Task GetFingerprint_ChangedAsThePromptSays_HidesTheNewIssue()
     {

@@ -108,6 +108,44 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
             Enumerable.Range(1, 8).Count(seed => Recovers(seed, new(creditsPerCall: 2)) || !Recovers(seed, new()))
             """));
 
+    // At 95 pages per second, a tenth more doesn't fit in the capacity of 100.
+    [Theory]
+    [InlineData(5, "True")]
+    [InlineData(80, "True")]
+    [InlineData(95, "False")]
+    public async Task Slowdown_WithTheDefaultBudget_EndsIfItsRetriesFitInTheSpareCapacity(int perSecond, string ends) =>
+        Assert.Equal(ends, await chapter.RunAsync($$"""
+            var (busySim, defaultBudget) = (CreateSimulation(), new RetryBudget());
+            var busyStock = new BusyService(busySim, 10.Milliseconds);
+            busyStock.AddPages({{perSecond}}, 15.Seconds, deadline, shop => CallWithBudget(shop, defaultBudget, busyStock.Call));
+            busyStock.SlowDown(10, 1.Seconds, 2.Seconds);
+            busySim.RunUntilIdle();
+            $"{busyStock.IsUp}"
+            """));
+
+    [Theory]
+    [InlineData(5000)]
+    [InlineData(500)]
+    public async Task Retries_InTheBadHalfHour_FillGapsButSaveNoPage(int customerEveryMs)
+    {
+        await chapter.RunCellsAsync("basic-run");
+
+        Assert.Equal("as many pages: True, fewer gaps: True", await chapter.RunAsync($$"""
+            PageLog RunLoader(bool hasCredits) => ProductPage.Open(shop =>
+            {
+                var services = ProductPage.Parts.ToDictionary(part => part, part => new Dependency(part));
+                return part =>
+                {
+                    while (!hasCredits && services[part].Budget.TryAcquire()) { }
+                    return LoadPart(shop, services[part], default);
+                };
+            }, AddFaults, {{customerEveryMs}}.Milliseconds, deadline);
+            var (retried, notRetried) = (RunLoader(hasCredits: true), RunLoader(hasCredits: false));
+            $"as many pages: {retried.Count(ProductPage.None) == notRetried.Count(ProductPage.None)}, "
+                + $"fewer gaps: {retried.Count(ProductPage.Partial) < notRetried.Count(ProductPage.Partial)}"
+            """));
+    }
+
     [Theory]
     [InlineData("", 300, "0 of 30")]
     [InlineData("", 1, "30 of 30")]
@@ -141,6 +179,7 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
     [InlineData("null", "3")]
     [InlineData("HttpStatusCode.ServiceUnavailable", "3")]
     [InlineData("HttpStatusCode.NotFound", "1")]
+    [InlineData("HttpStatusCode.TooManyRequests", "1")]
     public async Task CallWithBudget_RetriesOnlyTransientFailures(string status, string attempts) =>
         Assert.Equal(attempts, await chapter.RunAsync($$"""
             var (failing, attemptCount) = (CreateSimulation(), 0);

@@ -33,6 +33,7 @@ public sealed class ResilientClientTests : IDisposable
     [InlineData(503, 503, 0, 2)]
     [InlineData(BrokenBody, 200, 1, 2)]
     [InlineData(404, 200, 0, 1)]
+    [InlineData(429, 200, 0, 1)]
     public async Task Call_RetriesATransientFailureOnceAndThenFallsBack(int first, int second, int reviews, int requests)
     {
         var result = await Connect([first, second]).GetAsync(7, _caller.Token);

@@ -1,3 +1,4 @@
+using System.Net;
 using System.Net.Http.Json;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Http.Resilience;
@@ -30,7 +31,8 @@ internal static class ReviewsListing
                 if (args.AttemptNumber > 0) // That was the retry.
                     return new(false);
                 budget.RecordCall(); // Once per call.
-                return new(HttpClientResiliencePredicates.IsTransient(args.Outcome) && budget.TryAcquire());
+                return new(args.Outcome.Result?.StatusCode != HttpStatusCode.TooManyRequests
+                    && HttpClientResiliencePredicates.IsTransient(args.Outcome) && budget.TryAcquire());
             };
             options.Retry.DisableForUnsafeHttpMethods();                        // Keep this last.
         });

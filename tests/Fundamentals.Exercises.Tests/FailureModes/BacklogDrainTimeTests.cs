@@ -19,8 +19,9 @@ public sealed class BacklogDrainTimeTests() : AnswerTests<Func<double, double, d
         ("includes the outage itself", (outage, load, capacity) => outage + Right(outage, load, capacity)),
         ("the size of the backlog", (outage, load, _) => outage * load),
         ("returns a negative time", (outage, load, capacity) => outage * load / (load - capacity)),
-        ("zero or the length of the outage", (outage, _, _) => outage),
+        ("returns the length of the outage", (outage, _, _) => outage),
         ("the same number in every case", (_, _, _) => 140),
+        ("the same number in every case", (_, _, _) => 0),
         ("Your function returns the wrong drain time.\n  tried:    outage = 10, load = 280, capacity = 300\n  expected: 140\n  got:      0.5", (outage, _, capacity) => outage / (capacity - 280)),
     ];
 

@@ -39,8 +39,13 @@ public sealed class OutboxTraceTests()
         ("isRemote: true … cuts the trace in two … isn't sampled … the header is null", Sending((span, _) => span?.Id)),
         ("cuts the trace in two … isn't sampled", Sending((_, _) => Activity.Current?.Id)),
         ("nothing is listening … cuts the trace in two", WithRemoteParent((span, _) => span?.Id)),
-        ("throws when StartActivity returns null", Sending((span, _) => span!.Id)),
-        ("throws when StartActivity returns null", WithRemoteParent((span, _) => span!.Id)),
+        ("throws only when the trace isn't recorded", Sending((span, _) => span!.Id)),
+        ("throws only when the trace isn't recorded", WithRemoteParent((span, _) => span!.Id)),
+        ("No span is started for an unsampled trace … never publishes the order", (source, saved, publish) =>
+        {
+            if (saved.EndsWith("-01", StringComparison.Ordinal))
+                WithRemoteParent((span, _) => span?.Id ?? saved)(source, saved, publish);
+        }),
         ("changes the sampling decision … flags are 01",
             Sending((span, saved) => span is null ? saved : $"00-{span.TraceId}-{span.SpanId}-01")),
         ("never publishes the order", (source, saved, publish) =>

@@ -23,6 +23,9 @@ public sealed class FallbackRulesTests() : AnswerTests<Func<IReadOnlyList<PagePa
     [
         ("fails the page because of an optional part", parts => parts.Any(part => Word(part) == "unavailable") ? [] : parts.Select(Word)),
         ("without an essential part … expected: [], no page", parts => parts.Select(Word)),
+        ("still returns the labels up to there", parts => StopAtFailure(parts, yieldsItsLabel: false)),
+        ("still returns the labels up to there", parts => StopAtFailure(parts, yieldsItsLabel: true)),
+        ("leaves out the optional parts", parts => Page(parts, Word).Where(word => word != "unavailable")),
         ("cached values that are too stale", parts => Page(parts, part => !part.Answered && part.CopyAge is not null ? "cached" : Word(part))),
         ("a cached value that doesn't exist", parts =>
             Page(parts, part => part.Answered || part.CopyAge > part.MaxAge ? Word(part) : "cached")),
@@ -30,9 +33,21 @@ public sealed class FallbackRulesTests() : AnswerTests<Func<IReadOnlyList<PagePa
         ("even though the service responded", parts => Page(parts, part => part.CopyAge <= part.MaxAge ? "cached" : Word(part))),
         ("whose age equals MaxAge", parts => Page(parts, part => !part.Answered && part.CopyAge == part.MaxAge ? part.HasDefault ? "default" : "unavailable" : Word(part))),
         ("whenever an essential service doesn't respond", parts => parts.Any(part => part.IsEssential && !part.Answered) ? [] : Page(parts, Word)),
-        ("Your function chooses the wrong content for this page.", parts => parts.Select(_ => "fresh")),
+        ("a different list than the rules give", parts => parts.Select(_ => "fresh")),
         ("returned null", _ => null!),
     ];
+
+    private static IEnumerable<string> StopAtFailure(IReadOnlyList<PagePart> parts, bool yieldsItsLabel)
+    {
+        foreach (var part in parts)
+        {
+            var fails = part.IsEssential && Word(part) == "unavailable";
+            if (!fails || yieldsItsLabel)
+                yield return Word(part);
+            if (fails)
+                yield break;
+        }
+    }
 
     private static IEnumerable<string> Page(IReadOnlyList<PagePart> parts, Func<PagePart, string> word) =>
         parts.Any(part => part.IsEssential && word(part) == "unavailable") ? [] : parts.Select(word);
