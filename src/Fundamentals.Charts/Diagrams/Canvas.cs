@@ -94,8 +94,8 @@ internal sealed class Canvas(double width)
     {
         EndPicture(y + 4);
         Markers.AddText(isVerdict ? "verdict" : "note", text, isHarm: isHarm);
-        var (font, ink) = isVerdict ? (Font.Name, isHarm ? Hue.Fault.Line : Ink.Text) : (Font.Small, Ink.Quiet);
-        return Paragraph(new(Margin, y + 8), width - (2 * Margin), text, font, ink);
+        var (font, ink) = isVerdict ? (Font.Name, Ink.Text) : (Font.Small, Ink.Quiet);
+        return Paragraph(new(Margin, y + 8), width - (2 * Margin), text, font, isHarm ? Hue.Fault.Line : ink);
     }
 
     /// <summary>Finds where a number was first drawn.</summary>

@@ -72,6 +72,10 @@ internal static class Words
         _ => null,
     };
 
+    /// <summary>Finds the changes by which a node begins to lead.</summary>
+    public static IEnumerable<StateChange> NewLeaders(Trace trace) => trace.States
+        .Where(change => change.State.Role is "leader" or "primary").DistinctBy(change => (change.Node, change.State.Term));
+
     public static string List(IReadOnlyList<string> items) => Numbers.List(
         items.Count <= MaxListed ? items : [.. items.Take(MaxListed - 1), $"{items.Count - MaxListed + 1} more"]);
 

@@ -16,6 +16,9 @@ internal sealed record Callout(object Subject, TimeSpan At, int Priority, string
     /// <summary>Gets the sentence without what its arrow or label already says, if that's shorter.</summary>
     public string? Brief { get; init; }
 
+    /// <summary>Gets the fault that it names, if no author has explained that.</summary>
+    public Incident? Incident { get; init; }
+
     /// <summary>Gets its number in the picture, or 0 if it's only in the steps and the text alternative.</summary>
     public int Number { get; init; }
 
@@ -30,6 +33,7 @@ internal sealed record Callout(object Subject, TimeSpan At, int Priority, string
 internal static class Callouts
 {
     private const int MaxGenerated = 3;
+    private const int MaxFaults = 3;
     private const int UsualCount = 4;
     private const int MaxCount = 8;
     private const int Notable = 2;
@@ -41,7 +45,7 @@ internal static class Callouts
         // A failure's picture stops at the harm, when a delayed message may still be on its way.
         var hops = scene.Hops
             .Where(hop => hop.IsDecisive && (scene.Ends(hop) || (hop.Why is not null && scene.Options.EndsAt is not null)))
-            .GroupBy(hop => hop is { IsLost: true, Why: null }
+            .GroupBy(hop => hop is { IsLost: true, Why: null, Incident: null }
                 ? $"{hop.Sent.Ticks} {hop.Message.From} {hop.Label}" : $"{hop.Flight.Sent.Id}")
             .Select(same => same.Skip(1).Any() ? ExplainLostBroadcast([.. same]) : Explain(same.First(), scene));
         var remarks = scene.Remarks.Where(remark => remark.Why is not null || remark.Change is not null)
@@ -49,7 +53,8 @@ internal static class Callouts
         var best = ExplainFaults(scene).Concat(hops).Concat(remarks)
             .GroupBy(callout => callout.Actor is { } actor && !scene.Options.IsChosen
                 ? Words.Time(callout.At) + callout.Text[actor.Length..] : callout.Text)
-            .Select(Merge).DistinctBy(callout => callout.Text).OrderByDescending(callout => callout.Priority)
+            .Select(Merge).DistinctBy(callout => callout.Text)
+            .OrderByDescending(callout => callout.IsHarm ? Authored : callout.Priority)
             .Where((callout, i) => i < UsualCount || callout.Priority >= Notable || scene.Options.IsChosen);
         var told = InOrder(best.Take(MaxCount)).ToList();
         var shown = ChooseShown(told, scene.Options);
@@ -88,21 +93,26 @@ internal static class Callouts
         var harm = told.FindLast(callout => callout.IsHarm);
         var ranked = Enumerable.Reverse(told).OrderByDescending(callout =>
             Rank(callout) - (callout.At > harm?.At && callout.Priority <= Notable ? 2 : 0));
-        return options.MaxSentences is { } max ? [.. ranked.Take(max)]
-            : [.. ranked.Where((callout, i) =>
-                IsChosen(callout) || i < (callout.Priority >= Notable ? MaxGenerated : 2))];
+        var faults = told.Where(callout => callout.Incident is not null).Take(MaxFaults).ToList();
+        if (options.MaxSentences is { } max)
+            return [.. ranked.Take(max), .. faults.Where(fault => max > 0 && NeedsWords(fault))];
+        return [.. faults, .. ranked.Where((callout, i) =>
+            IsChosen(callout) || i < (callout.Priority >= Notable ? MaxGenerated : 2))];
 
         static bool IsChosen(Callout callout) =>
-            callout is { Priority: Authored } or { Subject: Hop { IsEmphasized: true } };
+            callout is { Priority: Authored } or { Subject: Hop { IsEmphasized: true, Incident: null } };
+
+        // The other faults' labels say all there is to say.
+        static bool NeedsWords(Callout fault) =>
+            fault.Subject is Hop or FaultSpan { Fault.Kind: FaultKind.Crash, End: not null };
     }
 
-    // A partition's or crash's sentence only repeats its label, whereas lost news, a new leader or a client's
-    // overwrite explains what follows.
+    // Lost news, a new leader or a client's overwrite explains what follows. A fault without effect explains nothing.
     private static int Rank(Callout callout) => callout switch
     {
         { IsHarm: true } => (2 * Authored) + 1,
-        { Subject: FaultSpan { Fault.Kind: not (FaultKind.Skew or FaultKind.Drift or FaultKind.Slow) }, Priority: 3 } =>
-            (2 * Notable) - 1,
+        { Incident: not null, Priority: < Authored } => (2 * Authored) - 1,
+        { Subject: FaultSpan, Priority: 3 } => (2 * Notable) - 1,
         { Subject: Hop { IsLost: true, Carries: not null }, Priority: Notable } => (2 * Notable) + 2,
         { Subject: Hop { Change.After.State.Role: "leader" or "primary" } hop, Priority: Notable }
             when hop.Change?.Before.State.Role != hop.Change?.After.State.Role => (2 * Notable) + 1,
@@ -132,10 +142,12 @@ internal static class Callouts
         from span in scene.Faults
         where span.Begin >= scene.From
         let fault = span.Fault
-        select scene.Why(span) is { } why
+        let begin = scene.BeginOf(span)
+        select scene.Options.Explanation(begin) is { } why
             ? Tell(span, span.Begin, why)
-            : new Callout(span, span.Begin, 3, Words.Sentence(fault))
+            : new Callout(span, span.Begin, 3, Incident.Describe(begin, scene.Trace.Whole))
             {
+                Incident = scene.Incidents.Find(incident => incident.Event.Id == begin.Id),
                 Actor = fault.Kind is FaultKind.Crash or FaultKind.Pause ? Words.Name(fault.Nodes[0]) : null,
             };
 
@@ -152,6 +164,12 @@ internal static class Callouts
 
     private static Callout Explain(Hop hop, Scene scene)
     {
+        if (hop.Incident is { } incident)
+        {
+            var both = $"{incident.Text} {hop.Why?.Text}".TrimEnd();
+            return new(hop, hop.Ended, hop.Why is null ? 3 : Authored, both) { Incident = incident, IsHarm = hop.IsHarm };
+        }
+
         if (hop.Why is { } why)
             return Tell(hop, scene.Ends(hop) ? hop.Ended : hop.Sent, why);
         var (from, to) = (Words.Name(hop.Message.From), Words.Name(hop.Message.To));

@@ -28,6 +28,8 @@ internal sealed class Drawing(Scene scene, Layout layout)
         _canvas.EndPicture(y + 2);
         AddSteps(top - 4, y - 30);
         y = DrawListed(y);
+        if (SceneText.Untold(scene, layout.Callouts) is { } untold)
+            y = _canvas.Note(y - 4, untold, isHarm: true) + 4;
         if (string.Join(' ', SceneText.Omissions(scene, layout.Misfits)) is [_, ..] omissions)
             y = _canvas.Note(y - 4, omissions);
         return _canvas.ToDiagram(y - 10, SceneText.AltText(scene, title, layout.Callouts, verdict));

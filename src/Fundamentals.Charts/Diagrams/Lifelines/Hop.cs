@@ -53,6 +53,9 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     /// <summary>Gets a value indicating whether it's drawn in red.</summary>
     public bool IsHarm { get; init; }
 
+    /// <summary>Gets the fault that struck it, if the diagram must name that.</summary>
+    public Incident? Incident { get; init; }
+
     public Message Message { get; } = Flight.Message;
 
     public TimeSpan Sent { get; } = Flight.Sent.At;
@@ -64,7 +67,7 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     /// <summary>Gets a value indicating whether it was dropped only because its client had stopped waiting.</summary>
     public bool IsLate => Flight.Dropped?.Reason is DropReason.Late;
 
-    public string Fate => IsLate ? " (too late)" : IsLost ? " (lost)" : "";
+    public string Fate => IsLate ? " (too late)" : IsLost ? " (lost)" : Flight.IsCopy ? " (duplicate)" : "";
 
     public bool IsDecisive => IsEmphasized ?? (!IsRoutine
         && (Change is not null || (IsLost && !IsSpare) || IsStaleResponse || HasNoEffect || Refusal is not null));

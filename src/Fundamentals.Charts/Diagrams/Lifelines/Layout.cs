@@ -87,7 +87,7 @@ internal sealed class Layout
             _space.Take(Rows.IsBar(period) ? box.Grow(2) : Geometry.Around(box.Middle(), box.Width, 6));
         }
 
-        _scene.Remarks.ForEach(LabelRemark);
+        _scene.Remarks.FindAll(remark => !remark.IsBare).ForEach(LabelRemark);
         foreach (var span in _scene.Faults)
             LabelFault(span);
     }
@@ -139,7 +139,7 @@ internal sealed class Layout
         var hue = remark.Why is { IsHarm: true } ? Hue.Fault : Hue.Neutral;
         var hasBar = _scene.Holdings.Has(remark.Line);
         var label = new Caption(remark, [remark.Text], hasBar ? Font.Small : Font.Value, hue.Line) { Frame = hue };
-        var moment = Rows.BoxOf(remark.Line) with { Left = Rows.Axis.X(remark.At), Width = 0 };
+        var moment = Rows.BoxOf(remark);
         var previous = Captions.FindLast(caption =>
             caption.Subject is Remark other && other.Line == remark.Line && other.At == remark.At);
         if (hasBar
@@ -153,6 +153,8 @@ internal sealed class Layout
         var isBarrier = Barriers.IsBetweenNodes(span.Fault);
         var isPartial = isBarrier && Rows.IsPartial(span);
         var text = isPartial ? Words.PartialLabel(span.Fault) : Words.Label(span.Fault);
+        if (span.End <= _scene.To && Incident.KeepsMemory(_scene.BeginOf(span), _scene.Trace.Whole) is { } isKept)
+            text += isKept ? ", memory kept" : ", memory lost";
         var label = new Caption(span, [text], Font.Value, Hue.Fault.Line) { Ground = Hue.Fault.Fill };
         foreach (var box in Rows.BoxesOf(span))
         {
@@ -270,6 +272,8 @@ internal sealed class Layout
             return;
         if (callout.Subject is Hop hop)
             SearchAtArrow(search, sentence, hop, callout.Brief ?? callout.Text, cost);
+        if (callout.Subject is Remark { IsBare: true } decision)
+            search.Around(sentence, Rows.BoxOf(decision), cost);
         if (LabelOf(callout.Subject) is not { } label)
             return;
         search.Beside(sentence, label.Box.Grow(label.Frame is null ? 5 : 0), cost + 16);
@@ -313,7 +317,7 @@ internal sealed class Layout
         $"{hop.Sent.Ticks} {Rows.Y(hop.Message.From) < Rows.Y(hop.Message.To)} {TextOf(hop)} "
         + (_scene.Trace.Nodes.Contains(hop.Message.To) ? hop.Message.From : hop.Message.To);
 
-    private string TextOf(Hop hop) => hop.Label + (IsBold(hop) && _scene.Ends(hop) ? hop.Fate : "");
+    private string TextOf(Hop hop) => hop.Label + ((IsBold(hop) && _scene.Ends(hop)) || hop.Flight.IsCopy ? hop.Fate : "");
 
     private static string OwnerOf(Hop hop) =>
         $"{Words.Name(hop.Message.From)} to {Words.Name(hop.Message.To)} at {Words.Time(hop.Sent)}";

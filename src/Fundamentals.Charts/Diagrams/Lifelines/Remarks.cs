@@ -17,6 +17,12 @@ internal sealed record Remark(string Line, TimeSpan At, string Text, string Acti
 
     public Explanation? Why { get; init; }
 
+    /// <summary>Gets its place among the notes that led to the result, from 0, or null if it isn't one.</summary>
+    public int? Rank { get; init; }
+
+    /// <summary>Gets a value indicating whether it has no label, because a sentence says the same.</summary>
+    public bool IsBare { get; init; }
+
     public bool Repeats(Remark other) => Line == other.Line && At == other.At && Text == other.Text;
 }
 
@@ -25,18 +31,24 @@ internal static class Remarks
 {
     private const string CallTimesOut = "call times out";
 
+    // A longer note is a sentence, which would compete with a story's.
+    private const int MaxLabel = 24;
+
     public static List<Remark> Of(Trace trace, Holdings holdings, Effects effects, LifelineOptions options)
     {
         var rareTimers = options.IsChosen ? [] : FindRareTimers(trace.Whole);
+        var ranks = Decisions.Of(trace).Index().ToDictionary(entry => entry.Item.Id, entry => (int?)entry.Index);
+        var isStory = options.IsChosen && !options.IsHandPicked;
         List<Remark> remarks = [];
         foreach (var happened in trace.Events)
         {
             if (happened.Kind == TraceKind.Timeout && !options.IsHandPicked && !effects.IsAwaited(happened.Message!)
                 && options.Explanation(happened) is null)
                 continue;
-            if (Of(happened, holdings, options, rareTimers) is { } remark
-                && !remarks.TakeLast(2).Any(remark.Repeats))
-                remarks.Add(remark);
+            if (Of(happened, holdings, options, rareTimers) is not { } remark || remarks.TakeLast(2).Any(remark.Repeats))
+                continue;
+            var isBare = isStory && remark is { Why: null, Text.Length: > MaxLabel } && Decisions.Includes(happened, trace);
+            remarks.Add(remark with { Rank = options.IsChosen ? null : ranks.GetValueOrDefault(happened.Id), IsBare = isBare });
         }
 
         // A client whose result is a timeout would otherwise say so twice.
@@ -89,7 +101,7 @@ internal static class Remarks
         var detail = Words.Text($"{happened.Detail}");
         var (text, action) = happened.Kind switch
         {
-            TraceKind.Note => (detail, $"notes “{detail}”"),
+            TraceKind.Note => (detail, $"notes “{Font.Clean($"{happened.Detail}", 120)}”"),
             TraceKind.Timeout => (CallTimesOut, $"gives up on its call to {Words.Name(happened.Message!.To)}"),
             _ => ($"timer: {detail}", $"runs its “{detail}” timer"),
         };

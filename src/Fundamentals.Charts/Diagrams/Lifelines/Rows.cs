@@ -12,6 +12,7 @@ internal sealed class Rows
     private const double VariableHeight = 18;
     private const double PeriodHeight = 18;
     private const double BracketHeight = 14;
+    private const double CopyOffset = 20;
 
     private readonly Scene _scene;
     private readonly double[] _ys;
@@ -65,6 +66,8 @@ internal sealed class Rows
         : new(Axis.Left, Y(line), Axis.Right - Axis.Left, 0);
 
     public Box BoxOf(Holding held) => BoxOf(held, held.From, held.To);
+
+    public Box BoxOf(Remark remark) => BoxOf(remark.Line) with { Left = Axis.X(remark.At), Width = 0 };
 
     /// <summary>Gets the parts of a bar that are out of date.</summary>
     public IEnumerable<Box> StripesOf(Holding held)
@@ -128,6 +131,11 @@ internal sealed class Rows
     {
         var direction = Math.Sign(Y(hop.Message.To) - Y(hop.Message.From));
         var (from, to) = (Edge(hop.Message.From, hop.Sent, direction), Edge(hop.Message.To, hop.Ended, -direction));
+
+        // A duplicate that arrives with its original would hide behind it.
+        if (hop.Flight.IsCopy && _scene.Hops.Exists(other =>
+            !other.Flight.IsCopy && other.Message.Id == hop.Message.Id && to.X - Axis.X(other.Ended) < CopyOffset))
+            to = to with { X = to.X + CopyOffset };
         if (_scene.Ends(hop) && (!hop.IsLost || hop.IsLate))
             return new(from, hop.Refusal is null ? to : to with { Y = to.Y - (direction * 5) });
         var y = to.Y - (direction * 14);

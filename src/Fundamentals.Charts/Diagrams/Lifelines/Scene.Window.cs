@@ -48,6 +48,12 @@ internal sealed partial record Scene
     private bool IsCarriedOver(Hop hop, TimeSpan from) =>
         hop.Ended >= from && hop.Why is not null && Options.Labeled?.Invoke(hop.Message) == true;
 
+    private Remark Numbered(Remark decision) => decision with
+    {
+        Why = new(Decisions.Sentence(Trace.Whole.Events[(int)decision.EventId - 1]), IsHarm: false),
+        IsBare = true,
+    };
+
     private Scene Window(TimeSpan from, int limit)
     {
         var isLate = from > From;
@@ -59,12 +65,15 @@ internal sealed partial record Scene
         var hops = sent.Where(hop => !hop.IsRoutine).Take(limit)
             .Concat(routine.Where((_, i) => i % ((routine.Count / MaxRoutine) + 1) == 0))
             .OrderBy(hop => hop.Flight.Sent.Id).ToList();
+        var remarks = Remarks.Where(remark => remark.At >= from && remark.At <= to).Take(limit).ToList();
+        var decisions = remarks.Where(remark => remark.Rank is not null).OrderBy(remark => remark.Rank)
+            .Take(Decisions.MaxTold).ToList();
         return this with
         {
             From = from,
             To = to,
             Hops = hops,
-            Remarks = [.. Remarks.Where(remark => remark.At >= from && remark.At <= to).Take(limit)],
+            Remarks = remarks.ConvertAll(remark => decisions.Contains(remark) ? Numbered(remark) : remark),
             Faults = [.. Faults.Where(fault => fault.To >= from && fault.From <= to).TakeLast(limit)],
             Periods = [.. Periods.Where(period => period.To >= from && period.From <= to).Take(limit)],
             OmittedMessages = OmittedMessages + Hops.Count - hops.Count,

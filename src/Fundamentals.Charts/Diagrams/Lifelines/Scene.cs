@@ -41,6 +41,9 @@ internal sealed partial record Scene(
 
     public List<LifelinePeriod> Periods { get; private init; } = [];
 
+    /// <summary>Gets the faults that no author has explained.</summary>
+    public List<Incident> Incidents { get; private init; } = [];
+
     public static Scene Of(Trace trace, LifelineOptions options)
     {
         var flights = Flights.Of(trace);
@@ -55,7 +58,12 @@ internal sealed partial record Scene(
         var lines = options.Order.Intersect(arranged).Union(arranged).ToList();
         var drawn = flights.Where(flight => flight.Message is var message
             && message.From != message.To && lines.Contains(message.From) && lines.Contains(message.To));
-        var hops = new HopClassifier([.. drawn], trace, holdings, effects, options).Classify();
+        var incidents = options.EndsAt is not null ? [] : Incident.Of(trace, options.Narration)
+            .FindAll(incident => options.Explanation(incident.Event) is null);
+        var hops = new HopClassifier([.. drawn], trace, holdings, effects, options).Classify().ConvertAll(hop =>
+            incidents.Find(incident => incident.Flight?.Sent.Id == hop.Flight.Sent.Id) is { } struck
+                ? hop with { Incident = struck, IsEmphasized = true, IsRoutine = false, IsNoise = false }
+                : hop);
         var times = trace.Events.Select(happened => happened.At).Concat(hops.Select(hop => hop.Sent));
         var from = ReferenceEquals(trace, trace.Whole) ? TimeSpan.Zero : times.DefaultIfEmpty().Min();
         var to = options.EndsAt ?? times.Concat(hops.Select(hop => hop.Ended)).DefaultIfEmpty().Max();
@@ -65,6 +73,7 @@ internal sealed partial record Scene(
             From = from,
             To = to,
             Options = options,
+            Incidents = incidents,
             OmittedLines = [.. active.Except(lines)],
             OmittedMessages = flights.Count - hops.Count,
             Faults = FaultSpan.Of(trace.Whole.Events, from, to),
@@ -83,10 +92,8 @@ internal sealed partial record Scene(
     /// <summary>Says whether a message reaches its end, by arriving or by being lost, during the scene.</summary>
     public bool Ends(Hop hop) => hop.Flight.End is not null && hop.Ended <= To;
 
-    /// <summary>Explains a fault, if the author has a sentence for it.</summary>
-    public Explanation? Why(FaultSpan span) => !Options.IsChosen ? null : Options.Explanation(Trace.Whole.Events.First(
-        happened => happened.At == span.Begin && happened.Detail is FaultChange { Begins: true } change
-            && change.Fault == span.Fault));
+    public TraceEvent BeginOf(FaultSpan span) => Trace.Whole.Events.First(happened =>
+        happened.At == span.Begin && happened.Detail is FaultChange { Begins: true } change && change.Fault == span.Fault);
 
     private IEnumerable<Holding> During(IEnumerable<Holding> all) =>
         all.TakeWhile(held => held.From <= To).Where(held => held.To > From && held.To > held.From);

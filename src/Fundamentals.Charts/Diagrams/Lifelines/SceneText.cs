@@ -30,6 +30,12 @@ internal static class SceneText
         select drawn is null ? $"Before this picture, at {Words.Time(happened.At)}{route}: {sentence}"
             : $"Before this picture, at {Words.Time(happened.At)}: {Words.Name(drawn.Message.From)} sends “{drawn.Label}”.";
 
+    /// <summary>Names the faults that have neither a number nor a mark, such as those that a filter removed.</summary>
+    public static string? Untold(Scene scene, List<Callout> callouts) => Incident.Note(scene.Incidents.FindAll(incident =>
+        incident.Event.At <= scene.To && !callouts.Exists(callout => callout.Number > 0 && callout.Incident == incident)
+        && !scene.Hops.Exists(hop => hop.Incident == incident && scene.Ends(hop))
+        && !scene.Faults.Any(span => span.Fault == incident.Fault && span.Fault.Nodes.Any(scene.Lines.Contains))));
+
     /// <summary>Says what the picture leaves out.</summary>
     public static IEnumerable<string> Omissions(Scene scene, List<Misfit> misfits)
     {
@@ -70,6 +76,7 @@ internal static class SceneText
             $"Lifelines of {Numbers.List(scene.Lines.ConvertAll(Words.Name))}.",
             .. Earlier(scene),
             .. callouts.Select(callout => callout.Number > 0 ? $"({callout.Number}) {callout.Text}" : callout.Text),
+            Untold(scene, callouts),
             verdict?.Text,
             .. scene.Lines.Select(line => Listed($"{Words.Name(line)} holds", scene.Bars(line).Select(Describe))),
             .. scene.Lines.Select(line =>

@@ -128,7 +128,7 @@ internal sealed class TimeAxis
             var next = scene.Hops.Where(hop => hop.Message.To == line).Select(hop => hop.Ended)
                 .Concat(scene.Remarks.Where(remark => remark.Line == line).Select(remark => remark.At))
                 .Where(time => time > at).Append(TimeSpan.MaxValue).Min();
-            var together = scene.Remarks.Where(remark => remark.Line == line && remark.At == at).Take(2);
+            var together = scene.Remarks.Where(remark => remark.Line == line && remark.At == at && !remark.IsBare).Take(2);
             yield return new(at, next, together.Sum(remark => Width(remark.Text)) + Lead);
         }
 

@@ -12,6 +12,9 @@ internal sealed record StoryStep(string Quote, string? Sentence, string? Heading
 /// <param name="Mismatch">Why no story is told although there are some, or null.</param>
 internal sealed record Narration(string Title, List<(StoryStep Step, Quote Event)> Told, string? Mismatch = null)
 {
+    /// <summary>Gets the IDs of all the events that the story quotes, with or without a sentence.</summary>
+    public List<long> Quoted { get; private init; } = [];
+
     public static Narration Of(Trace trace, string outcome, IReadOnlyList<Story> stories)
     {
         var (mismatch, mostFound) = (stories.Count > 0 ? $"No story has the outcome “{outcome}”." : null, -1);
@@ -19,7 +22,11 @@ internal sealed record Narration(string Title, List<(StoryStep Step, Quote Event
         {
             var found = Find(story.Steps, trace.Whole);
             if (found.Count == story.Steps.Count)
-                return new(story.Title ?? outcome, found.FindAll(pair => pair.Step.Sentence is [_, ..]));
+            {
+                var told = found.FindAll(pair => pair.Step.Sentence is [_, ..]);
+                return new(story.Title ?? outcome, told) { Quoted = told is [] ? [] : found.ConvertAll(pair => pair.Event.EventId) };
+            }
+
             if (found.Count <= mostFound)
                 continue;
             var place = found is [.., var last] ? $" after “{last.Event.Text}”" : "";

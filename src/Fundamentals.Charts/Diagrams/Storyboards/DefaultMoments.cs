@@ -6,6 +6,8 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>Chooses a storyboard's moments when its author hasn't.</summary>
 internal static class DefaultMoments
 {
+    private const int MaxFaults = 2;
+
     public static List<CaptionedMoment> Of(Trace trace)
     {
         var end = trace.Events is [.., var last] ? last.At : TimeSpan.Zero;
@@ -14,22 +16,32 @@ internal static class DefaultMoments
                 && !trace.Nodes.Contains(happened.Node))
             .Reverse().DistinctBy(note => note.Node).Reverse()
             .Select(note => Moment(note.At, $"{note.Node} {note.Detail}"));
-        var leaders = trace.States.Where(change => change.State.Role is "leader" or "primary")
-            .DistinctBy(change => (change.Node, change.State.Term))
+        var leaders = Words.NewLeaders(trace).Where(change => change.At > TimeSpan.Zero && change.At <= end)
             .Select(change => Moment(change.At, $"{change.Node} is {change.State.Role}"));
-        var faults = trace.Events.Where(happened => happened.Detail is FaultChange { Begins: true })
-            .Select(happened => Moment(happened.At, Name(((FaultChange)happened.Detail!).Fault)));
-        var changes = leaders.Concat(faults).Where(moment => moment.At > TimeSpan.Zero && moment.At <= end)
-            .DistinctBy(moment => moment.At);
-        var chosen = results.Concat(changes).Take(Storyboard.MaxMoments - 2).OrderBy(moment => moment.At);
-        List<CaptionedMoment> moments = [Moment(TimeSpan.Zero, "At the start"), .. chosen];
-        return moments[^1].At < end ? [.. moments, Moment(end, "In the end")] : moments;
+        var faults = Incident.Of(trace).ConvertAll(incident => Moment(incident.Event.At, Name(incident)));
+        var decisions = Decisions.Of(trace).Take(Decisions.MaxTold)
+            .Select(note => Moment(note.At, $"{note.Node} decides"));
+        var violation = trace.Whole.Invariants?.Violation;
+        var broken = violation is null ? default(TimeSpan?) : violation.At < end ? violation.At : end;
+        List<CaptionedMoment> harm = broken is { } at ? [Moment(at, "The invariant is broken")] : [];
+
+        // Several events of one instant share a panel, under the heading that comes first here.
+        List<CaptionedMoment> headings =
+        [
+            .. results, .. leaders, .. harm, Moment(TimeSpan.Zero, "At the start"), .. faults, .. decisions,
+            Moment(end, "In the end"),
+        ];
+        var times = harm.Concat(faults.Take(MaxFaults)).Concat(results).Concat(decisions).Concat(leaders).Concat(faults)
+            .Select(moment => moment.At).Append(TimeSpan.Zero).Prepend(end).Distinct().Take(Storyboard.MaxMoments);
+        return [.. times.Order().Select(time => headings.First(one => one.At == time) with { IsFault = time == broken })];
     }
 
     private static CaptionedMoment Moment(TimeSpan at, string heading) => new(at, heading, Caption: "");
 
-    private static string Name(Fault fault) =>
-        fault.Kind is FaultKind.Crash or FaultKind.Pause
-            ? Words.Sentence(fault).TrimEnd('.')
-            : $"Fault: {Words.Label(fault)}";
+    private static string Name(Incident incident) => incident.Fault switch
+    {
+        null => "Fault: a message",
+        { Kind: FaultKind.Crash or FaultKind.Pause } outage => Words.Sentence(outage).TrimEnd('.'),
+        var fault => $"Fault: {Words.Label(fault)}",
+    };
 }

@@ -19,6 +19,12 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
     /// <summary>Gets the panel's text. By default, it says what has changed since the panel before.</summary>
     public string? Caption { get; init; }
 
+    /// <summary>Gets the faults and decisions since the panel before, or null if only active faults are known.</summary>
+    public List<string>? Reasons { get; init; }
+
+    /// <summary>Gets the nodes whose value is out of date.</summary>
+    public List<string> Stale { get; init; } = [];
+
     /// <summary>Gets a value indicating whether this is the moment at which something goes wrong.</summary>
     public bool IsViolation { get; init; }
 
@@ -43,11 +49,16 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
 
     public Fault? OutageOf(string node) => OutageOf(node, Faults);
 
+    public bool Shows(Fault? fault) => fault is not null && Faults.Contains(fault)
+        && (Barriers.IsBetweenNodes(fault) || fault.Kind is FaultKind.Crash or FaultKind.Pause)
+        && Nodes.Exists(node => fault.Nodes.Contains(node.Name) || fault.Others.Contains(node.Name));
+
     public string Describe()
     {
         var end = FirstShownEntry + ShownEntries;
         var nodes = Nodes.Select(node =>
             $"{Words.Name(node.Name)}: {Words.State(node.State) ?? "empty"}"
+            + (Stale.Contains(node.Name) ? $" ({SceneText.OutOfDate})" : "")
             + (OutageOf(node.Name) is { } outage ? $", {Words.Label(outage)}" : "")
             + string.Concat(node.State.Log.Where(entry => entry.Index < end).TakeLast(ShownEntries).Select(entry =>
                 $", entry {entry.Index} “{Words.Text(entry.Command)}” of term {entry.Term}{(entry.IsCommitted ? "" : " (uncommitted)")}")));
@@ -59,7 +70,7 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
     {
         var before = earlier?.Faults ?? [];
         var sentences = before.Except(Faults).Select(Ended)
-            .Concat(Faults.Except(before).Select(Begun))
+            .Concat(Reasons ?? Faults.Except(before).Select(Begun))
             .Concat(Nodes.SelectMany((node, row) => Changes(Words.Name(node.Name), earlier?.Nodes[row].State, node.State)))
             .ToList();
         var more = sentences.Count > MaxSentences ? $" ({Numbers.Of(sentences.Count - MaxSentences, "more change")})" : "";
@@ -83,7 +94,11 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
         var leads = now.Role == "leader";
         if (before?.Log.FirstOrDefault(old => now.Log.Any(entry => entry.Index == old.Index && entry.Term != old.Term))
             is { } lost)
-            yield return $"{name} has overwritten entry {lost.Index}, so its “{Words.Text(lost.Command)}” is gone.";
+        {
+            yield return $"{name} has overwritten {(lost.IsCommitted ? "committed " : "")}entry {lost.Index}, "
+                + $"so its “{Words.Text(lost.Command)}” is gone.";
+        }
+
         if (before is not null && leads && (before.Role, before.Term) != (now.Role, now.Term))
             yield return $"{name} has become the leader{(now.Term is { } term ? $" of term {term}" : "")}.";
         if (before?.Role == "leader" && !leads)
@@ -91,7 +106,11 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
         else if (before is not null && !leads && now.Role is { } role && role != before.Role && now.Term is null)
             yield return $"{name} has become {Words.Name(role)}.";
         if (before is not null && before.Value != now.Value)
-            yield return $"{name} now holds {(now.Value is null ? "nothing" : $"“{Words.Text(now.Value, before.Value)}”")}.";
+        {
+            yield return $"{name} now holds {(now.Value is null ? "nothing" : $"“{Words.Text(now.Value, before.Value)}”")}"
+                + (before.Value is null ? "." : $" instead of “{Words.Text(before.Value, now.Value)}”.");
+        }
+
         if (!leads || now.Log is not [.., var last] || before?.Log.Contains(last) == true)
             yield break;
         if (!last.IsCommitted)

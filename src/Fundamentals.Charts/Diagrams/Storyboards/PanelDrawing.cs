@@ -52,7 +52,8 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
             else if (panel.HasLogs)
                 DrawLog(corner, state, first);
             else
-                DrawValue(corner, ValueOf(state, panel), Hue.OfVersion(state.Value is null ? -1 : colorOf(state.Value)));
+                DrawValue(corner, ValueOf(state, panel), Hue.OfVersion(state.Value is null ? -1 : colorOf(state.Value)),
+                    panel.Stale.Contains(name));
             if (BarrierAbove(panel, row) is { } fault)
                 DrawBarrier(corner with { Y = corner.Y - (BarrierHeight / 2) - 3 }, fault, box);
         }
@@ -114,11 +115,18 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
         }
     }
 
-    private void DrawValue(Spot corner, string? value, Hue hue)
+    private void DrawValue(Spot corner, string? value, Hue hue, bool isStale = false)
     {
         var cell = new Box(corner.X + NameWidth, corner.Y + 8, CellsWidth, CellHeight - 16);
         canvas.Rectangle(cell, hue.Fill, hue.Line);
-        canvas.Text(new(cell.Left + 8, cell.Top + 16), Font.Value.Fit(value ?? "empty", cell.Width - 16), Font.Value);
+        var text = Font.Value.Fit(value ?? "empty", cell.Width - 16);
+        if (isStale)
+        {
+            canvas.Stripes(cell.Grow(-2), hue.Stripe);
+            canvas.Rectangle(new(cell.Left + 4, cell.Top + 7, Font.Value.WidthOf(text) + 8, 18), hue.Fill);
+        }
+
+        canvas.Text(new(cell.Left + 8, cell.Top + 16), text, Font.Value);
     }
 
     private void DrawLog(Spot corner, NodeState state, long first)

@@ -21,7 +21,7 @@ public static class Storyboard
     /// <param name="title">What the diagram shows.</param>
     /// <param name="moments">
     /// One to eight times since the start, in order, each with a heading. A panel includes what happened at that time.
-    /// With none, it shows the start, each client's last note, new leaders, faults and the end.
+    /// With none, it shows the start, the faults, the decisions, each client's result, new leaders and the end.
     /// </param>
     /// <exception cref="ArgumentException">The title is empty, there's no state, or the moments are wrong.</exception>
     public static Diagram Of(Trace trace, string title, params IReadOnlyList<(TimeSpan At, string Heading)> moments) =>
@@ -57,7 +57,7 @@ public static class Storyboard
         var moments = narration.Told.ConvertAll(told => new CaptionedMoment(
             told.Event.At, told.Step.Heading ?? told.Event.Text, told.Step.Sentence!, told.Step.IsHarm));
         return narration.Mark(
-            WithCaptions(trace, narration.Title, moments.Count > 0 ? moments : DefaultMoments.Of(trace), colorOf));
+            Draw(trace, narration.Title, moments.Count > 0 ? moments : DefaultMoments.Of(trace), colorOf, narration));
     }
 
     /// <summary>Draws a run with your own captions, which can say why. Compute any that depend on its result.</summary>
@@ -67,9 +67,15 @@ public static class Storyboard
     /// <param name="colorOf">Gives a value's color, like <see cref="LifelineOptions.ColorOf"/>.</param>
     /// <exception cref="ArgumentException">The title is empty, there's no state, or the moments are wrong.</exception>
     public static Diagram WithCaptions(
-        Trace trace, string title, IReadOnlyList<CaptionedMoment> moments, Func<string, int>? colorOf = null)
+        Trace trace, string title, IReadOnlyList<CaptionedMoment> moments, Func<string, int>? colorOf = null) =>
+        Draw(trace, title, moments, colorOf, narration: null);
+
+    private static Diagram Draw(
+        Trace trace, string title, IReadOnlyList<CaptionedMoment> moments, Func<string, int>? colorOf,
+        Narration? narration)
     {
         Validate(trace, title, moments);
+        var freshness = new Freshness(trace, new StoreCalls(trace));
         var states = trace.States.ToLookup(change => change.Node, StringComparer.Ordinal);
         var faults = FaultSpan.Of(trace.Whole.Events, TimeSpan.Zero, moments[^1].At);
 
@@ -87,12 +93,39 @@ public static class Storyboard
             Caption = moment.Caption is [_, ..] caption ? Font.Clean(caption, MaxCaptionLength) : null,
             IsViolation = moment.IsFault,
             Destroyed = moment.Destroyed,
+            Stale = nodes.FindAll(node =>
+                freshness.StalePeriods(node).Exists(stale => stale.From <= moment.At && moment.At < stale.To)),
         }).ToList();
+        var untold = Incident.Of(trace, narration).FindAll(one => narration is not null || one.Event.At <= moments[^1].At);
+        AddReasons(panels, trace, untold);
+        untold.RemoveAll(incident => panels.Exists(panel => panel.Shows(incident.Fault))
+            && (narration is null || Incident.KeepsMemory(incident.Event, trace.Whole) is null));
         var howToRead = panels.Exists(panel => panel.HasLogs)
-            ? "Each row is a node's log, colored by term. The node knows that the entries before its bar are committed."
-            : "Each row shows what one node holds.";
+            ? "Colors are terms. A node knows that the entries before its bar are committed."
+            : panels.Exists(panel => panel.Stale.Count > 0) ? "Stripes mean out of date." : "";
         var failure = moments[^1].At >= trace.States[^1].At ? trace.Whole.Failure : null;
-        return Draw(title, howToRead, panels, colorOf, failure, Explanation.OfInvariants(trace));
+        return Draw(title, howToRead, panels, colorOf, failure, Explanation.OfInvariants(trace), Incident.Note(untold));
+    }
+
+    // A panel without a caption tells the faults and decisions since the one before. Those faults are no longer untold.
+    private static void AddReasons(List<Panel> panels, Trace trace, List<Incident> untold)
+    {
+        var decisions = panels.Exists(panel => panel.Caption is null) ? Decisions.Of(trace) : [];
+        for (var i = 0; i < panels.Count; i++)
+        {
+            var (after, panel) = (i > 0 ? panels[i - 1].At : TimeSpan.MinValue, panels[i]);
+            if (panel.Caption is not null)
+                continue;
+            var faults = untold.Where(incident => IsSince(incident.Event)).Take(2).ToList();
+            untold.RemoveAll(faults.Contains);
+            var notes = decisions.Where(IsSince).Take(2).OrderBy(note => note.Id);
+            panels[i] = panel with
+            {
+                Reasons = [.. faults.Select(fault => fault.Text), .. notes.Select(Decisions.Sentence)],
+            };
+
+            bool IsSince(TraceEvent happened) => happened.At > after && happened.At <= panel.At;
+        }
     }
 
     /// <summary>Lists the values in the order in which they first appear, which gives each its color.</summary>
@@ -105,7 +138,7 @@ public static class Storyboard
     /// <summary>Draws panels that all have the same nodes.</summary>
     internal static Diagram Draw(
         string title, string howToRead, List<Panel> panels, Func<string, int>? colorOf = null, string? failure = null,
-        Explanation? verdict = null)
+        Explanation? verdict = null, string? untold = null)
     {
         var nodes = panels[0].Nodes.ConvertAll(node => node.Name);
         panels = panels.ConvertAll(panel => panel with { Nodes = [.. panel.Nodes.Take(MaxNodes)] });
@@ -140,6 +173,12 @@ public static class Storyboard
         {
             sentences.Add(Font.Clean(failure, MaxCaptionLength));
             bottom = canvas.Note(bottom, sentences[^1], isVerdict: true, isHarm: true);
+        }
+
+        if (untold is not null)
+        {
+            sentences.Add(untold);
+            bottom = canvas.Note(bottom, untold, isHarm: true);
         }
 
         if (nodes.Count > MaxNodes)

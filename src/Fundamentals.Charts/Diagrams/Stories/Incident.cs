@@ -1,0 +1,126 @@
+using Fundamentals.Faults;
+using Fundamentals.Networking;
+using Fundamentals.Simulator;
+using Fundamentals.Tracing;
+
+namespace Fundamentals.Charts.Diagrams;
+
+/// <summary>A fault that a diagram must name, whatever else it says.</summary>
+/// <param name="Event">The fault's start, or the event that lost, duplicated, damaged or sent a message.</param>
+/// <param name="Text">The sentence.</param>
+/// <param name="Flight">The message, if the fault struck only one.</param>
+internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = null)
+{
+    private const int MaxOfAKind = 2;
+    private const int MaxInNote = 3;
+
+    public Fault? Fault => (Event.Detail as FaultChange)?.Fault;
+
+    /// <summary>Lists the faults up to a trace's end, except those that a story quotes or whose losses it quotes.</summary>
+    public static List<Incident> Of(Trace trace, Narration? narration = null)
+    {
+        var (whole, end) = (trace.Whole, trace.Events is [.., var last] ? last.At : TimeSpan.Zero);
+        var quoted = (narration?.Quoted ?? []).Where(id => id > 0).Select(id => whole.Events[(int)id - 1]).ToList();
+        var lasting = whole.Events.Where(happened => happened.Detail is FaultChange { Begins: true })
+            .Where(begin => Matters(begin, whole) && !quoted.Exists(happened => Shows(happened, begin, whole)))
+            .Select(begin => new Incident(begin, Describe(begin, whole)));
+        return [.. lasting.Concat(OfMessages(whole, quoted)).Where(one => one.Event.At <= end).OrderBy(one => one.Event.Id)];
+    }
+
+    /// <summary>Tells of the faults that have no place in a picture, or returns null if there are none.</summary>
+    public static string? Note(List<Incident> untold) => untold is [] ? null
+        : string.Join(' ', untold.Take(MaxInNote).Select(one => $"Fault at {Words.Time(one.Event.At)}: {one.Text}"))
+            + (untold.Count > MaxInNote ? $" ({Numbers.Of(untold.Count - MaxInNote, "more fault")})" : "");
+
+    /// <summary>Gives a fault's sentence, with what becomes of a node's memory and which clients get through.</summary>
+    public static string Describe(TraceEvent begin, Trace whole)
+    {
+        var fault = ((FaultChange)begin.Detail!).Fault;
+        var text = Words.Sentence(fault).TrimEnd('.');
+        if (fault.Kind is FaultKind.Crash && EndOf(begin, whole) is { Id: > 0 } end)
+        {
+            var memory = KeepsMemory(begin, whole) switch
+            {
+                true => "with its memory intact, as if it were on disk",
+                false => "with its memory lost",
+                null => "from what it had stored",
+            };
+            return $"{text}, and restarts {(end.At > begin.At ? $"{Words.Time(end.At - begin.At)} later " : "")}{memory}.";
+        }
+
+        var exempt = whole.Events.Where(happened => fault.Kind is FaultKind.Isolate && happened.Kind is TraceKind.Deliver
+                && happened.Id > begin.Id && happened.Node == fault.Nodes[0])
+            .Select(happened => happened.Message!.From).Except(whole.Nodes).Except(whole.Homes.Keys).ToList();
+        return exempt is [] ? $"{text}." : $"{text}, but not from {Words.List(exempt.ConvertAll(Words.Name))}.";
+    }
+
+    /// <summary>Says whether a crashed node restarts as it was. It's null if it stays down or drops a part by itself.</summary>
+    public static bool? KeepsMemory(TraceEvent begin, Trace whole) => EndOf(begin, whole) switch
+    {
+        { Detail: FaultChange { Fault: { Kind: FaultKind.Crash } crash } } end =>
+            crash.LoseMemory || whole.Forgetful.Contains(end.Node) ? false
+            : whole.States.Any(change => change.Cause == 0 && change.At == end.At && change.Node == end.Node) ? null : true,
+        _ => null,
+    };
+
+    private static TraceEvent EndOf(TraceEvent begin, Trace whole) => whole.Events.Skip((int)begin.Id)
+        .FirstOrDefault(end => end.Detail is FaultChange change && change.Number == ((FaultChange)begin.Detail!).Number);
+
+    // A partition that drops nothing has no effect, and duplicates are told one by one.
+    private static bool Matters(TraceEvent begin, Trace whole) => ((FaultChange)begin.Detail!).Fault.Kind switch
+    {
+        FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Isolate => whole.Events.Skip((int)begin.Id)
+            .Any(happened => happened.Kind is TraceKind.Drop && Shows(happened, begin, whole)),
+        var kind => kind is not FaultKind.Duplicate,
+    };
+
+    // A message to a node that is down doesn't show what the node restarts with.
+    private static bool Shows(TraceEvent happened, TraceEvent begin, Trace whole) =>
+        (happened.Detail, (FaultChange)begin.Detail!) switch
+        {
+            (FaultChange change, var own) => change.Number == own.Number,
+            (Dropped { Reason: DropReason.Cut }, { Fault.Kind: not FaultKind.Hold } own) => happened.Id > begin.Id
+                && Barriers.IsBetweenNodes(own.Fault)
+                && Barriers.Separates(Barriers.WithClients(own.Fault, whole), happened.Message!)
+                && EndOf(begin, whole) is var end && (end.Id == 0 || happened.Id < end.Id),
+            _ => false,
+        };
+
+    // Of many, those of the rarest kinds of message are the likeliest to have mattered.
+    private static IEnumerable<Incident> OfMessages(Trace whole, List<TraceEvent> quoted)
+    {
+        if (whole.Strikes.Count == 0
+            && !whole.Events.Any(happened => happened.Kind is TraceKind.Duplicate or TraceKind.Corrupt || IsLoss(happened)))
+            return [];
+        var flights = Flights.Of(whole);
+        var counts = flights.CountBy(flight => TypeOf(flight.Message)).ToDictionary();
+        var told = quoted.Where(IsLoss).Select(drop => TypeOf(drop.Message!)).ToHashSet();
+        return flights.Where(flight => !(IsLoss(flight.End) && told.Contains(TypeOf(flight.Message))))
+            .GroupBy(flight => FateOf(flight, whole)).Where(same => same.Key is not null)
+            .SelectMany(same => same.GroupBy(flight => TypeOf(flight.Message)).OrderBy(alike => counts[alike.Key])
+                .Take(MaxOfAKind).Select(alike => Tell(alike.First(), same.Key!, alike.Count() - 1)));
+
+        static object TypeOf(Message message) => message.Body as string ?? (object)message.Body.GetType();
+    }
+
+    private static Incident Tell(Flight flight, string fate, int more) => new(
+        IsLoss(flight.End) ? flight.End!.Value : flight.Sent,
+        $"“{Words.Body(flight.Message)}” from {Words.Name(flight.Message.From)} to {Words.Name(flight.Message.To)} {fate}"
+            + (more > 0 ? $", like {Numbers.Of(more, "other")} of its kind." : "."),
+        flight);
+
+    private static string? FateOf(Flight flight, Trace whole) =>
+        (flight, whole.Strikes.Find(strike => strike.Sent.Id == flight.Sent.Id).Fault) switch
+        {
+            (_, { Kind: FaultKind.Crash }) => "is never sent",
+            (_, { Kind: FaultKind.Delay } delay) => $"arrives {Words.Time(delay.Delay)} late",
+            ({ IsCopy: true, ReachedReceiver: true }, _) => "arrives twice",
+            ({ IsDamaged: true }, _) => "is altered on its way",
+            _ => IsLoss(flight.End) ? "is lost" : null,
+        };
+
+    private static bool IsLoss(TraceEvent happened) =>
+        happened.Detail is Dropped { Reason: DropReason.Lost or DropReason.Rule or DropReason.QueueFull };
+
+    private static bool IsLoss(TraceEvent? end) => end is { } known && IsLoss(known);
+}
