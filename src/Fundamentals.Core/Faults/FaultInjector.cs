@@ -21,8 +21,8 @@ public sealed partial class FaultInjector
     public IReadOnlyList<Fault> Active => [.. _active.Select(active => active.Fault)];
 
     /// <summary>Gets every fault so far with its start time and duration, as a schedule that can be replayed.</summary>
-    public FaultSchedule Schedule =>
-        new(_history.Where(past => !past.IsConsequence).Select(past => new ScheduledFault(past.Fault, past.Since, past.Ended - past.Since)));
+    public FaultSchedule Schedule => new(_history.Where(past => !past.IsConsequence)
+        .Select(past => new ScheduledFault(past.Fault, past.Since, past.Ended - past.Since)));
 
     /// <summary>
     /// Partitions the network between two groups, in both directions. A message is lost if the partition is active when
@@ -183,22 +183,10 @@ public sealed partial class FaultInjector
         if (fault.Aim is not null)
             return active;
         Note(active, begins: true);
-        switch (fault.Kind)
-        {
-            case FaultKind.Hold:
-                _holds.Add(active);
-                break;
-            case FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Isolate:
-                _partitions.Add(active);
-                break;
-            case FaultKind.Duplicate:
-                _duplications.Add(active);
-                break;
-            default:
-                NodeFaults.Apply(fault, Target(fault), _simulation, _active);
-                break;
-        }
-
+        if (LinkFaultsOf(fault.Kind) is { } linkFaults)
+            linkFaults.Add(active);
+        else
+            NodeFaults.Apply(fault, Target(fault), _simulation, _active);
         return active;
     }
 
@@ -264,6 +252,14 @@ public sealed partial class FaultInjector
         foreach (var fault in faults.ToArray())
             fault.Dispose();
     }
+
+    private List<ActiveFault>? LinkFaultsOf(FaultKind kind) => kind switch
+    {
+        FaultKind.Hold => _holds,
+        FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Isolate => _partitions,
+        FaultKind.Duplicate => _duplications,
+        _ => null,
+    };
 
     private Endpoint Target(Fault fault) => _simulation.Network.Find(fault.Nodes[0]);
 

@@ -84,7 +84,8 @@ public sealed class FaultSchedule
         if (Faults.Count == 0)
             return "FaultSchedule.Empty";
         var faults = string.Concat(Faults.Select(fault => $"\n    {fault.ToCode()},"));
-        return $"new FaultSchedule([{faults}\n])" + (RunLength is { } length ? $" {{ RunLength = {Code.Of(length)} }}" : "");
+        var initializer = RunLength is { } length ? $" {{ RunLength = {Code.Of(length)} }}" : "";
+        return $"new FaultSchedule([{faults}\n]){initializer}";
     }
 
     /// <summary>Returns the schedule as C# code.</summary>

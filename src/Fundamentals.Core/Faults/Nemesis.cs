@@ -68,47 +68,35 @@ public static partial class Nemesis
         private Fault? CreateFault(FaultKind kind, TimeSpan from, TimeSpan to)
         {
             var node = _random.Pick(nodes);
-            switch (kind)
+            return kind switch
             {
-                case FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Hold:
-                    var (group, others) = Split();
-                    return kind switch
-                    {
-                        FaultKind.Partition => Fault.Partition(group, others),
-                        FaultKind.Hold => Fault.Hold(group, others),
-                        _ => Fault.PartitionOneWay(group, others),
-                    };
-                case FaultKind.Isolate:
-                    return Fault.Isolate(node);
-                case FaultKind.Crash:
-                    var loseMemory = _random.Chance(options.LoseMemory);
-                    return TryTakeDown(node, from, to) ? Fault.Crash(node, loseMemory) : null;
-                case FaultKind.Pause:
-                    return TryTakeDown(node, from, to) ? Fault.Pause(node) : null;
-                case FaultKind.Slow:
-                    return Fault.Slow(node, 2 + _random.Next(options.MaxSlowness - 1));
-                case FaultKind.Skew:
-                    return Fault.Skew(node, Sign() * Between(TimeSpan.FromMilliseconds(1), options.MaxSkew));
-                case FaultKind.Duplicate:
-                    return Fault.Duplicate(node, Between(TimeSpan.Zero, options.MaxDuplicateDelay));
-                default:
-                    return Fault.Drift(node, Sign() * (1 + _random.Next((int)Math.Round(options.MaxDrift * 1e6))) / 1e6);
-            }
+                FaultKind.Partition => Split(Fault.Partition),
+                FaultKind.PartitionOneWay => Split(Fault.PartitionOneWay),
+                FaultKind.Hold => Split(Fault.Hold),
+                FaultKind.Isolate => Fault.Isolate(node),
+                FaultKind.Crash => TryTakeDown(Fault.Crash(node, _random.Chance(options.LoseMemory)), from, to),
+                FaultKind.Pause => TryTakeDown(Fault.Pause(node), from, to),
+                FaultKind.Slow => Fault.Slow(node, 2 + _random.Next(options.MaxSlowness - 1)),
+                FaultKind.Skew => Fault.Skew(node, Sign() * Between(TimeSpan.FromMilliseconds(1), options.MaxSkew)),
+                FaultKind.Duplicate => Fault.Duplicate(node, Between(TimeSpan.Zero, options.MaxDuplicateDelay)),
+                _ => Fault.Drift(node, Sign() * (1 + _random.Next((int)Math.Round(options.MaxDrift * 1e6))) / 1e6),
+            };
         }
 
         /// <summary>
         /// Records that a node is down for a period, unless that could exceed the limit on nodes down at once.
         /// </summary>
-        private bool TryTakeDown(string node, TimeSpan from, TimeSpan to)
+        private Fault? TryTakeDown(Fault fault, TimeSpan from, TimeSpan to)
         {
-            var othersDown = _down.Where(other => other.From < to && from < other.To && other.Node != node).Select(other => other.Node).Distinct(StringComparer.Ordinal).Count();
-            if (othersDown >= (options.MaxDown ?? Math.Max(1, (nodes.Count - 1) / 2)))
-                return false;
-            _down.Add((node, from, to));
-            return true;
+            var othersDown = _down.Where(other => other.From < to && from < other.To && other.Node != fault.Nodes[0]);
+            var maxDown = options.MaxDown ?? Math.Max(1, (nodes.Count - 1) / 2);
+            if (othersDown.DistinctBy(other => other.Node).Count() >= maxDown)
+                return null;
+            _down.Add((fault.Nodes[0], from, to));
+            return fault;
         }
 
-        private (List<string> Group, List<string> Others) Split()
+        private Fault Split(Func<IEnumerable<string>, IEnumerable<string>, Fault> separate)
         {
             List<string> remaining = [.. nodes];
             List<string> group = [];
@@ -119,7 +107,7 @@ public static partial class Nemesis
                 remaining.RemoveAt(index);
             }
 
-            return (group, remaining);
+            return separate(group, remaining);
         }
 
         private TimeSpan NextInterval() => Between(TimeSpan.FromMilliseconds(1), 2 * options.MeanInterval);
@@ -155,7 +143,11 @@ public sealed partial record NemesisOptions
 
     /// <summary>Gets the length of the period in which faults begin. Must be positive. Default: 10 s.</summary>
     /// <remarks>Unless you set it, a <see cref="FaultSearch"/> widens it to the first half of a longer run.</remarks>
-    public TimeSpan Duration { get => OwnDuration ?? TimeSpan.FromSeconds(10); init => OwnDuration = Require.Positive(value, nameof(Duration)); }
+    public TimeSpan Duration
+    {
+        get => OwnDuration ?? TimeSpan.FromSeconds(10);
+        init => OwnDuration = Require.Positive(value, nameof(Duration));
+    }
 
     /// <summary>Gets the <see cref="Duration"/> if it was set.</summary>
     internal TimeSpan? OwnDuration { get; private init; }

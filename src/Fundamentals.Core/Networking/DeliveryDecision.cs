@@ -73,8 +73,8 @@ public record DeliveryDecision
     }
 
     /// <summary>Drops a message.</summary>
-    /// <param name="reason">The reason to show in the trace. Must not be blank.</param>
-    public static DeliveryDecision Drop(string reason)
+    /// <param name="reason">The reason to show in the trace. Must not be blank. Default: "lost".</param>
+    public static DeliveryDecision Drop(string reason = "lost")
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(reason);
         return new DeliveryDecision(DeliveryDecisionKind.Drop) { Reason = reason };

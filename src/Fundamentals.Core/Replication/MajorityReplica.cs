@@ -99,7 +99,11 @@ public sealed partial class MajorityReplica : Protocol, IReplica
             quorum: _quorum - 1,
             _options.Resend,
             _options.Timeout,
-            then: replies => then([_copies[key], .. replies.Select(reply => reply.Copy)]),
+            then: replies =>
+            {
+                NoteDecision(replies.Count, "so it goes ahead");
+                then([_copies[key], .. replies.Select(reply => reply.Copy)]);
+            },
             otherwise: replies => Refuse(request, replies, hadNoEffect: true));
 
     /// <summary>
@@ -124,8 +128,12 @@ public sealed partial class MajorityReplica : Protocol, IReplica
         var needed = _options.Quorum is null ? "a majority" : "the quorum";
         var reason = $"{Me} reached {replies + 1} of {_replicaCount} replicas within "
             + $"{_options.Timeout.TotalMilliseconds} ms, and {needed} is {_quorum}";
+        NoteDecision(replies, "so it gives up");
         Reply(request, new Refusal(reason, hadNoEffect));
     }
+
+    private void NoteDecision(int replies, string decision) =>
+        Node.Note($"{replies + 1} of {_replicaCount} responses, needs {_quorum}, {decision}");
 
     private static string Describe(StampedValue copy) =>
         $"{copy.Value ?? "nothing"} ({(copy.Stamp == default ? "never written" : $"v{copy.Stamp.Counter} {copy.Stamp.Node}")})";

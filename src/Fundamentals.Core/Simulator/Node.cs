@@ -21,7 +21,7 @@ internal sealed class Node : INode, IReceiver
     public Node(Simulation simulation, string name, IStateMachine machine, Func<IStateMachine>? make)
     {
         _simulation = simulation;
-        Machine = machine ?? throw new ArgumentException($"What makes the state machine of node {name} made none.", nameof(machine));
+        Machine = machine ?? throw new ArgumentException($"The factory of node {name} returned null.", nameof(machine));
         _factory = make;
         Service = machine as ServiceHost;
         Name = name;
@@ -134,12 +134,8 @@ internal sealed class Node : INode, IReceiver
         _startEvent?.Cancel();
         (_isUp, IsRunning, _startEvent) = (false, false, null);
         Incarnation++;
-        foreach (var arrival in _inbox)
-        {
-            if (arrival.Message is not null)
-                _simulation.Network.Drop(arrival.Message, Down, arrival.Sent);
-        }
-
+        foreach (var arrival in _inbox.Where(arrival => arrival.Message is not null))
+            _simulation.Network.Drop(arrival.Message!, Down, arrival.Sent);
         _inbox.Clear();
     }
 

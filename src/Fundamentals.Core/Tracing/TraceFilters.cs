@@ -85,11 +85,11 @@ public static class TraceFilters
         ArgumentNullException.ThrowIfNull(trace);
         ArgumentNullException.ThrowIfNull(names);
         var selected = new HashSet<string>(names, StringComparer.Ordinal);
-        var known = trace.Names;
+        var known = $"Known: {string.Join(", ", trace.Names)}.";
         if (selected.Count == 0)
-            throw new ArgumentException($"Name at least one node or client. Known: {string.Join(", ", known)}.", nameof(names));
-        if (selected.Except(known).ToList() is [var name, ..])
-            throw new ArgumentException($"There is no node or client named '{name}'. Known: {string.Join(", ", known)}.", nameof(names));
+            throw new ArgumentException($"Name at least one node or client. {known}", nameof(names));
+        if (selected.Except(trace.Names).ToList() is [var name, ..])
+            throw new ArgumentException($"There is no node or client named '{name}'. {known}", nameof(names));
         return selected;
     }
 

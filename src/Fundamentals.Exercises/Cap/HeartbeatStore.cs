@@ -53,7 +53,7 @@ internal static class HeartbeatStore
             + "Can every buyer outside the city that's cut off be served?",
     };
 
-    private static Task<bool> BuySeat(Client app) => app.Call<bool>(app.Home, new Buy(app.Name), timeout: 300.Milliseconds);
+    private static Task<bool> BuySeat(Client app) => app.Call<bool>(app.Home, new Buy(app.Name), 300.Milliseconds);
 
     private static void TicketServer(Service replica)
     {

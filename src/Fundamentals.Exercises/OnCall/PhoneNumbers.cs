@@ -53,7 +53,7 @@ internal static class PhoneNumbers
             WhenSolved = "That's a stale read, and the search for your repair looks for one.",
             Mistakes =
             [
-                new("Your rule also fires for a load that begins before the save has ended, and that may see either number.",
+                new("Your rule also fires for a load that overlaps the save, which may see either number.",
                     visit => visit.ShowsOld,
                     visit => visit.ShowsOld && visit.LoadStartMs > visit.SaveStartMs,
                     visit => visit.ShowsOld && visit.LoadEndMs > visit.SaveEndMs),

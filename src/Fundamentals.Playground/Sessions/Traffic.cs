@@ -67,7 +67,7 @@ internal sealed class Traffic(Simulation sim, Links links, EventLog log)
             case { Kind: TraceKind.Note, Node: Cluster.Monitor }:
                 log.Add("role", $"Failover: {happened.Detail}.");
                 break;
-            case { Kind: TraceKind.Note, Detail: string note and not Client.Done }:
+            case { Kind: TraceKind.Note, Detail: string note } when note.StartsWith("leader (", StringComparison.Ordinal):
                 log.Add("role", $"{happened.Node} is now {note}.");
                 break;
         }

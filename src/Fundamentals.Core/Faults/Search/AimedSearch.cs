@@ -139,7 +139,8 @@ internal sealed class AimedSearch(SearchRuns runs, Simulation calm, int? seeds) 
             }
 
             var sent = sends.ElementAtOrDefault((int)(seed - 1) * sends.Count / AimedSeeds)?.Event;
-            if (sent is { Message: { } link } && RestartsDuringCut(link.From, link.To, sent.Value.At) is [_, _, ..] restarts)
+            var restarts = sent is { Message: { } link } ? RestartsDuringCut(link.From, link.To, sent.Value.At) : [];
+            if (restarts.Count > 1)
                 yield return Try(seed, restarts);
 
             // The nemesis adds what can't be aimed: partitions into groups, slow nodes and wrong clocks.

@@ -105,7 +105,7 @@ internal sealed class QuorumRound(
         _responses[node] = version;
         _counted.Add(target);
         if (HasQuorum && !hadQuorum)
-            OnQuorum(this);
+            Decide("so it goes ahead", OnQuorum);
         MoveTo(Tally(isLastChance: Count == Nodes.Count));
     }
 
@@ -148,7 +148,13 @@ internal sealed class QuorumRound(
         foreach (var part in _pending)
             part.Dispose();
         if (state is RoundState.Lost)
-            OnTimeout(this);
+            Decide("so it gives up", OnTimeout);
         OnFinished?.Invoke(this);
+    }
+
+    private void Decide(string decision, Action<QuorumRound> act)
+    {
+        replica.Node.Note($"{Count} of {Nodes.Count} responses, needs {Quorum}, {decision}");
+        act(this);
     }
 }

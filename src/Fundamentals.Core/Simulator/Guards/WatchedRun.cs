@@ -100,7 +100,8 @@ internal sealed class WatchedRun(Simulation simulation, Thread thread)
         Volatile.Write(ref _gate, Open);
     }
 
-    private bool IsWaiting() => !simulation.Guard.IsPausing && (thread.ThreadState & System.Threading.ThreadState.WaitSleepJoin) != System.Threading.ThreadState.Running;
+    private bool IsWaiting() =>
+        !simulation.Guard.IsPausing && thread.ThreadState.HasFlag(System.Threading.ThreadState.WaitSleepJoin);
 
     /// <summary>
     /// Tells whether the thread may be waiting for the user to type, which can take any time. The console's reader is
