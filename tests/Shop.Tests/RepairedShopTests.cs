@@ -125,6 +125,35 @@ public sealed class RepairedShopTests
         world.RequireBooksBalance(Ledgers.All);
     });
 
+    // With a foreign key, MySQL deadlocks two checkouts that insert first. A repeat can also deadlock with a decline.
+    [Fact]
+    public Task Checkout_InBothTransactions_WritesTheProductFirstAndChargesInNeither() => Scenario.Run(world =>
+    {
+        var ann = world.Customer("Ann");
+
+        ann.Buy(ann.NewPurchase() with { Card = "declined" });
+
+        Assert.Equal(
+            [
+                "update Products", "insert into Orders", "commit",
+                "call Payments with key #1",
+                "update Products", "update Orders (Status = Declined)", "commit",
+            ],
+            world.Steps.All.Where(step => step is { Actor: "Ann", IsChange: true }).Select(step => step.Text));
+    });
+
+    [Fact]
+    public Task Order_RepeatedAfterItTookTheLastCopy_IsStillPaid() => Scenario.Run(world =>
+    {
+        var ann = world.Customer("Ann");
+        var purchase = ann.NewPurchase();
+        world.SetStock(1);
+
+        Assert.Equal([201, 201], [ann.Buy(purchase).Status, ann.Buy(purchase).Status]);
+
+        world.RequireBooksBalance(Ledgers.All);
+    });
+
     [Fact]
     public Task Name_WithACurlyApostrophe_CanOrder() => Scenario.Run(world =>
     {

@@ -1,7 +1,7 @@
 namespace Fundamentals.Messaging;
 
 /// <summary>
-/// A broker queue with at-least-once delivery: it redelivers each message until the consumer acknowledges it.
+/// A broker queue with at-least-once delivery: it redelivers each message until a consumer acknowledges it.
 /// </summary>
 /// <remarks>
 /// <para>Guarantees: once the publisher receives <see cref="Published"/>, the message is redelivered until it is
@@ -13,7 +13,7 @@ namespace Fundamentals.Messaging;
 /// </remarks>
 public sealed class MessageQueue : Protocol, IHasState
 {
-    private readonly string _consumer;
+    private readonly string[] _consumers;
     private readonly QueueOptions _options;
     private readonly List<QueuedMessage> _messages = []; // Oldest first.
     private readonly List<object> _deadLetters = [];
@@ -23,10 +23,23 @@ public sealed class MessageQueue : Protocol, IHasState
     /// <param name="consumer">The node that receives each message, wrapped in a <see cref="Deliver"/>.</param>
     /// <param name="options">The settings, or null for the defaults.</param>
     public MessageQueue(string consumer, QueueOptions? options = null)
+        : this([consumer], options)
+    {
+    }
+
+    /// <summary>Creates an empty queue with competing consumers.</summary>
+    /// <param name="consumers">
+    /// The nodes that take turns to receive a message. A redelivery goes to the next one, whether or not it's up. They
+    /// work on different messages at once only if <see cref="QueueOptions.MaxInFlight"/> is more than 1.
+    /// </param>
+    /// <param name="options">The settings, or null for the defaults.</param>
+    public MessageQueue(IReadOnlyList<string> consumers, QueueOptions? options = null)
         : base(Peers.None)
     {
-        ArgumentException.ThrowIfNullOrEmpty(consumer);
-        _consumer = consumer;
+        ArgumentNullException.ThrowIfNull(consumers);
+        if (consumers.Count == 0 || consumers.Any(string.IsNullOrEmpty))
+            throw new ArgumentException("Name at least one consumer, and leave no name empty.", nameof(consumers));
+        _consumers = [.. consumers];
         _options = options ?? new QueueOptions();
     }
 
@@ -46,8 +59,12 @@ public sealed class MessageQueue : Protocol, IHasState
     /// <inheritdoc/>
     protected override void Start()
     {
-        foreach (var queued in _messages)
+        foreach (var queued in _messages.Where(queued => queued.IsInFlight))
+        {
             queued.IsInFlight = false; // The crash canceled its visibility timeout.
+            Node.Note($"{Message.LabelOf(queued.Body)} is still on disk without an ack, so redeliver");
+        }
+
         DeliverPending();
     }
 
@@ -73,16 +90,29 @@ public sealed class MessageQueue : Protocol, IHasState
         foreach (var queued in _messages.Take(_options.MaxInFlight).Where(queued => !queued.IsInFlight).ToList())
         {
             queued.IsInFlight = true;
-            Send(_consumer, new Deliver(queued.Number, queued.Body, ++queued.DeliveryCount));
+            var consumer = _consumers[(queued.Number - 1 + queued.DeliveryCount) % _consumers.Length];
+            Send(consumer, new Deliver(queued.Number, queued.Body, ++queued.DeliveryCount));
             After(_options.VisibilityTimeout, "visibility timeout", () => OnVisibilityTimeout(queued));
         }
     }
 
     private void OnVisibilityTimeout(QueuedMessage queued)
     {
+        if (!_messages.Contains(queued))
+            return;
         queued.IsInFlight = false;
-        if (queued.DeliveryCount >= _options.MaxDeliveries && _messages.Remove(queued))
+        var body = Message.LabelOf(queued.Body);
+        if (queued.DeliveryCount >= _options.MaxDeliveries)
+        {
+            Node.Note($"no ack for {body} after delivery {queued.DeliveryCount}, so dead-letter it");
+            _messages.Remove(queued);
             _deadLetters.Add(queued.Body);
+        }
+        else
+        {
+            Node.Note($"no ack for {body} within the visibility timeout, so redeliver");
+        }
+
         DeliverPending();
     }
 

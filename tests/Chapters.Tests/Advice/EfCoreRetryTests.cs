@@ -217,7 +217,7 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
                 public Task<bool> Buy(int[] bookIds, Action? afterRead = null) => TryCommitAsync(async () =>
                 {
                     var books = await db.Books.FromSql($"""
-            {{ReaderSession.ListingOf("16-transactions.ipynb", "deadlock-why")}}""").ToListAsync();
+            {{ReaderSession.ListingOf("16-transactions.ipynb", "ef-locks")}}""").ToListAsync();
                     afterRead?.Invoke();
                     if (books.Exists(book => book.Stock == 0))
                         return false;

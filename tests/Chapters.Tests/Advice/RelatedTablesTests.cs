@@ -14,7 +14,7 @@ public sealed class RelatedTablesTests(PostgresServerSession lab) : IClassFixtur
     public async Task LockingQuery_AfterTenOrdersAreInserted_WorksOnlyAsAdvised(
         string token, string columns, string rowLock, string expected)
     {
-        var query = ReaderSession.ListingOf("16-transactions.ipynb", "deadlock-why")
+        var query = ReaderSession.ListingOf("16-transactions.ipynb", "ef-locks")
             .Replace("*", columns, StringComparison.Ordinal)
             .Replace("NO KEY UPDATE", rowLock, StringComparison.Ordinal);
 

@@ -2,6 +2,7 @@ using Fundamentals.Faults;
 using Fundamentals.Messaging;
 using Fundamentals.Networking;
 using Fundamentals.Simulator;
+using Fundamentals.Tracing;
 
 namespace Fundamentals.Tests.Messaging;
 
@@ -39,6 +40,28 @@ public sealed class MessageQueueTests
         Assert.Equal(["bad"], queue.DeadLetters);
     }
 
+    [Theory]
+    [InlineData(true, "1 3", "2 4")]
+    [InlineData(false, "1 3", "2 4 1 3")]
+    public void CompetingConsumers_TakeTurns_AndGetWhatTheOtherDoesNotAcknowledge(bool firstAcks, string first, string second)
+    {
+        var simulation = new Simulation(seed: 1);
+        var (a, b) = (new Consumer(_ => firstAcks), new Consumer(_ => true));
+        simulation.AddNode("queue", new MessageQueue(["a", "b"], new QueueOptions { MaxInFlight = 4 }));
+        simulation.AddNode("a", a);
+        simulation.AddNode("b", b);
+        simulation.AddClient("shop", async shop =>
+        {
+            for (var number = 1; number <= 4; number++)
+                await shop.Call<Published>("queue", new Publish(number));
+        });
+
+        simulation.RunUntilIdle();
+
+        Assert.Equal([first, second], new[] { a, b }.Select(consumer => string.Join(' ', consumer.Got.Select(got => got.Body))));
+        Assert.Equal(firstAcks ? 0 : 2, simulation.Trace.Events.Count(e => e is { Kind: TraceKind.Note, Node: "queue" }));
+    }
+
     [Fact]
     public void Options_OutOfRange_AreRefusedByName()
     {
@@ -46,6 +69,7 @@ public sealed class MessageQueueTests
         Assert.Equal("MaxInFlight", Assert.Throws<ArgumentOutOfRangeException>(() => new QueueOptions { MaxInFlight = 0 }).ParamName);
         Assert.Equal("MaxDeliveries", Assert.Throws<ArgumentOutOfRangeException>(() => new QueueOptions { MaxDeliveries = 0 }).ParamName);
         Assert.Throws<ArgumentException>(() => new MessageQueue(""));
+        Assert.Throws<ArgumentException>(() => new MessageQueue([]));
     }
 
     private static IEnumerable<ulong> Seeds(int count) => Enumerable.Range(0, Sweep.Of(count)).Select(seed => (ulong)seed);

@@ -59,20 +59,24 @@ public sealed class Checkout(
 
     private Task<bool> TryReserveAsync(Order order) => TryCommitAsync(async () =>
     {
-        // The order's primary key keeps a repeat from taking another copy.
-        db.Orders.Add(order);
-        await db.SaveChangesAsync();
-
         // One statement checks and decrements, so no other checkout can get in between.
         var rows = await db.Products
             .Where(p => p.Id == order.ProductId && p.Stock >= order.Quantity)
             .ExecuteUpdateAsync(s => s.SetProperty(p => p.Stock, p => p.Stock - order.Quantity));
+
+        // Insert even if no copy is left, because the primary key is what detects a repeat.
+        db.Orders.Add(order);
+        await db.SaveChangesAsync();
         return rows > 0;
     });
 
     private Task<bool> TrySettleAsync(Order order, OrderStatus status) => TryCommitAsync(async () =>
     {
-        // Two servers may get here with the same order. Only one of them changes the row.
+        // Lock the product before the order, as TryReserveAsync does, or the two can deadlock.
+        if (status != OrderStatus.Paid)
+            await ReleaseStockAsync(order);
+
+        // Two servers may get here with the same order. One changes the row, and one rolls back.
         var rows = await db.Orders
             .Where(o => o.Id == order.Id && o.Status == OrderStatus.Pending)
             .ExecuteUpdateAsync(s => s.SetProperty(o => o.Status, status));
@@ -81,8 +85,6 @@ public sealed class Checkout(
 
         if (status == OrderStatus.Paid)
             db.Outbox.Add(OutboxMessage.For(OrderPaid.From(order)));
-        else
-            await ReleaseStockAsync(order);
         await db.SaveChangesAsync();
         return true;
     });
