@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Fundamentals.Charts;
 using Fundamentals.Charts.Diagrams;
 using Fundamentals.Simulator;
 
