@@ -146,6 +146,100 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
             sim.Outcome
             """));
 
+    // Paris writes all the time, and one city is cut off. The bound is one second.
+    [Theory]
+    [InlineData("Paris", "Min", 20, true)]
+    [InlineData("Paris", "Min", 400, true)]
+    [InlineData("Tokyo", "Min", 20, true)]
+    [InlineData("Paris", "Max", 20, false)]
+    public async Task BoundedStaleness_HoldsOnlyIfAReplicaMustHearFromAllOthers(
+        string cutOff, string peerThatCounts, int intervalMs, bool holds) => Assert.Equal($"{holds}", await chapter.RunAsync($$"""
+        class BoundedReplica(Peers peers) : IStateMachine
+        {
+            readonly Replica replica = new(peers, "0");
+            readonly Dictionary<string, DateTimeOffset> heardAt = peers.ToDictionary(peer => peer, _ => DateTimeOffset.MinValue);
+
+            public void Start(INode node) => replica.Start(node);
+            public void TimerFired(INode node, object timer) => replica.TimerFired(node, timer);
+            public void Receive(INode node, Message message)
+            {
+                if (peers.Contains(message.From))
+                    heardAt[message.From] = node.Now;
+                if (message.Body is not Get || node.Now - heardAt.Values.{{peerThatCounts}}() < 1.Seconds)
+                    replica.Receive(node, message);
+            }
+        }
+
+        var sim = new Simulation(seed: 1, latency: 10.Milliseconds, timeout: 50.Milliseconds);
+        sim.AddNodes(cities, peers => new BoundedReplica(peers));
+        List<double> agesMs = [];
+        for (var ms = 500; ms < 5000; ms += {{intervalMs}})
+        {
+            var writtenMs = ms;
+            sim.AddClient($"shop {ms}", "Paris", ms.Milliseconds, async app => { await local(app).Write($"{writtenMs}"); return ""; });
+            sim.AddClient($"Bob {ms}", "Tokyo", ms.Milliseconds, async app =>
+            {
+                agesMs.Add(writtenMs - Math.Max(500, int.Parse(await local(app).Read())));
+                return "";
+            });
+        }
+        sim.At(2.Seconds, () => sim.Faults.Isolate("{{cutOff}}"));
+        sim.Run();
+        $"{agesMs.Max() <= 1100 + {{intervalMs}}}"
+        """));
+
+    [Theory]
+    [InlineData("conditional: true", false)]
+    [InlineData("conditional: false", true)]
+    public async Task BlockOfSeats_InEachCity_IsOversoldOnlyWithoutAConditionalWrite(string argument, bool isOversold) =>
+        Assert.Equal($"{isOversold}", await chapter.RunAsync($$"""
+            void SellBlocks(Simulation sim, bool conditional)
+            {
+                foreach (var city in new[] { "Paris", "Tokyo" })
+                {
+                    sim.AddDurableService(city, replica =>
+                    {
+                        string? owner = null;
+                        replica.Map((Get _) => owner is null);
+                        replica.Map((string buyer) => (owner = conditional ? owner ?? buyer : buyer) == buyer);
+                    });
+                    foreach (var ms in new[] { 0, 100 })
+                    {
+                        sim.AddClient($"{city} {ms}", city, ms.Milliseconds, async app =>
+                            await app.Call<bool>(city, new Get()) && await app.Call<bool>(city, app.Name) ? city : "");
+                    }
+                    sim.Never($"{city}'s seat is sold twice", () => sim.Clients.Count(buyer => buyer.Result == city) > 1);
+                }
+                sim.RunFor(2.Seconds);
+            }
+
+            $"{FaultSearch.Run(sim => SellBlocks(sim, {{argument}})).Failure is not null}"
+            """));
+
+    [Theory]
+    [InlineData("Isolate")]
+    [InlineData("Crash")]
+    [InlineData("Pause")]
+    public async Task ReadWithFailover_WhateverStopsTokyo_GetsTheAnswerElsewhere(string fault)
+    {
+        await chapter.RunCellsAsync("elsewhere-run");
+
+        Assert.Equal("Bob sold out", await chapter.RunAsync($$"""
+            var sim = new Simulation(seed: 1, latency: 30.Milliseconds, timeout: 1.Seconds);
+            var store = new ReplicatedStore(sim, cities, peers => new MajorityReplica(peers));
+            store.AddClient("Ann", at: "Paris", ann => ann.Write("tickets", "sold out"));
+            var answer = "";
+            store.AddClient("Bob", at: "Tokyo", async bob =>
+            {
+                await bob.Delay(1.Seconds);
+                answer = await ReadWithFailover(bob, "tickets");
+            });
+            sim.Faults.{{fault}}("Tokyo");
+            sim.Run();
+            $"Bob {answer}"
+            """));
+    }
+
     public sealed class Chapter() : ReaderSession("02-cap.ipynb")
     {
         public override async ValueTask InitializeAsync()

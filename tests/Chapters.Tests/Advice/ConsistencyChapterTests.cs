@@ -112,6 +112,54 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
     public async Task Regions_UnderUnstagedFaults_HaveOnlyTheseFlaws(string arguments, string flaws) =>
         Assert.Equal(flaws, await chapter.RunAsync($"CheckRegions(others => {arguments})"));
 
+    // Ann's tabs share .NET's own cookie jar, and their responses overtake each other. Others' writes raise her token too.
+    [Theory]
+    [InlineData(5, "cookieEach: true, deletesLower: true", "")]
+    [InlineData(200, "cookieEach: true, deletesLower: true", "")]
+    [InlineData(5, "cookieEach: true, deletesLower: false", "too many cookies")]
+    [InlineData(5, "cookieEach: false, deletesLower: false", "goes backward")]
+    public async Task Tokens_InABrowsersCookies_NeedOneEachAndDeletion(int intervalMs, string design, string flaws)
+    {
+        await chapter.RunCellsAsync("session");
+
+        Assert.Equal(flaws, await chapter.RunAsync($$"""
+            string Browse(bool cookieEach, bool deletesLower)
+            {
+                var sim = new Simulation(seed: 1, Latency.LogNormal(5.Milliseconds, 1.5), timeout: 1.Hours);
+                sim.AddNodes(["Replica A", "Primary", "Replica B"], peers => new Database([.. peers]));
+                var (jar, site) = (new System.Net.CookieContainer { PerDomainCapacity = 300 }, new Uri("http://shop.test"));
+                var (flaws, seen) = (new SortedSet<string>(), 0);
+                async Task Request(Client app)
+                {
+                    var (cookies, seenBefore, session) = (jar.GetCookies(site).ToList(), seen, new Session(app));
+                    var token = cookies.Select(cookie => int.Parse(cookie.Value)).DefaultIfEmpty().Max();
+                    typeof(Session).GetProperty("Token")!.SetValue(session, token);
+                    await session.LoadAddress(app.Random.Pick(["Replica A", "Replica B"]));
+                    jar.SetCookies(site, $"token{(cookieEach ? session.Token : 0)}={session.Token}");
+                    foreach (var lower in cookies.Where(cookie => deletesLower && int.Parse(cookie.Value) < session.Token))
+                        jar.SetCookies(site, $"{lower.Name}=; Max-Age=0");
+                    seen = Math.Max(seen, session.Token);
+                    if (session.Token < seenBefore)
+                        flaws.Add("goes backward");
+                    if (cookies.Count > 10)
+                        flaws.Add("too many cookies");
+                }
+                async Task Repeat(Client app, Func<Client, Task> step)
+                {
+                    for (var i = 0; i < 100; i++)
+                        await Task.WhenAll(step(app), app.Delay({{intervalMs}}.Milliseconds));
+                }
+                sim.AddClient("others", app => Repeat(app, _ => app.Call("Primary", new Save("Oak St"))));
+                foreach (var tab in Enumerable.Range(1, 4))
+                    sim.AddClient($"tab {tab}", app => Repeat(app, Request));
+                sim.Run();
+                return string.Join(", ", flaws);
+            }
+
+            Browse({{design}})
+            """));
+    }
+
     [Fact]
     public async Task Inversion_FlipsWhenBobOrAnnHasAResponse()
     {
