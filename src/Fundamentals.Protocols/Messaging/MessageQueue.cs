@@ -62,7 +62,7 @@ public sealed class MessageQueue : Protocol, IHasState
         foreach (var queued in _messages.Where(queued => queued.IsInFlight))
         {
             queued.IsInFlight = false; // The crash canceled its visibility timeout.
-            Node.Note($"{Message.LabelOf(queued.Body)} is still on disk without an ack, so redeliver");
+            Node.Note($"no ack on disk, so redeliver {Message.LabelOf(queued.Body)}");
         }
 
         DeliverPending();
@@ -104,13 +104,13 @@ public sealed class MessageQueue : Protocol, IHasState
         var body = Message.LabelOf(queued.Body);
         if (queued.DeliveryCount >= _options.MaxDeliveries)
         {
-            Node.Note($"no ack for {body} after delivery {queued.DeliveryCount}, so dead-letter it");
+            Node.Note($"out of tries, so dead-letter {body}");
             _messages.Remove(queued);
             _deadLetters.Add(queued.Body);
         }
         else
         {
-            Node.Note($"no ack for {body} within the visibility timeout, so redeliver");
+            Node.Note($"no ack in time, so redeliver {body}");
         }
 
         DeliverPending();
