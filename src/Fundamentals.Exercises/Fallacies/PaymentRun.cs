@@ -171,7 +171,6 @@ internal sealed class PaymentRun(PaymentWorld world)
         return _charged.Exists(charged => charged.Charge with { Key = charge.Key } == charge)
             ? "Your service skipped a second purchase with the same card and amount. A customer can buy the same item "
                 + "twice, so only the key identifies a purchase."
-            : "Your service responded without charging the card. Call pay(charge) once per key. If you store keys in "
-                + "a static field, they carry over from earlier runs, so use an instance field.";
+            : "Your service responded without charging the card. Call pay(charge) once per key.";
     }
 }
