@@ -4,11 +4,11 @@ namespace Fundamentals.Charts;
 
 /// <summary>One layer of a <see cref="ColumnChart"/>.</summary>
 /// <param name="Name">Its name in the legend.</param>
-/// <param name="Color">Its color, as <c>#rrggbb</c>.</param>
+/// <param name="Color">Its color, such as <see cref="Palette.Harm"/>, or any other as <c>#rrggbb</c>.</param>
 /// <param name="Counts">One count for each column.</param>
 public sealed record ColumnLayer(string Name, string Color, IEnumerable<int> Counts);
 
-/// <summary>Counts as stacked columns.</summary>
+/// <summary>Counts as stacked columns, or as a histogram.</summary>
 /// <remarks>Plotly.NET's own <c>Chart.StackedColumn</c> draws the same, but takes seconds in the browser.</remarks>
 public static class ColumnChart
 {
@@ -36,29 +36,52 @@ public static class ColumnChart
             ("name", PlotlyText.Literal(layer.Name)),
             ("x", names),
             ("y", layer.Counts),
-            ("marker", Attributes.Of(("color", layer.Color))),
+            ("marker", Attributes.Of(("color", Palette.FillOf(layer.Color)))),
             ("hoverinfo", "text"),
             ("hovertext", names.Zip(layer.Counts, (name, n) => $"{name}: {Numbers.Count(n)}").ToArray())));
-        if (limit is { } level)
-            traces.Add(LimitLine(level.Name, level.Count, names));
+        var (marks, tops, end) = (new List<Mark>(), new double[names.Length], names.Length - 0.5);
+        foreach (var (name, color, counts) in all)
+        {
+            var outline = counts.SelectMany((count, i) => Mark.Box(i - 0.4, i + 0.4, tops[i], tops[i] += count)).ToList();
+            marks.Add(new(name, color == Palette.Harm ? color : Palette.Ink, outline) { Fill = Palette.FillOf(color) });
+        }
 
-        var totals = columns.Select((_, i) => (double)all.Sum(layer => layer.Counts[i]));
-        var layout = new Layout().With(
-            ("barmode", "stack"),
-            ("xaxis", Attributes.Axis(thing, ("type", "category"))),
-            ("yaxis", LineChart.Draw(axis, totals.Append(limit?.Count ?? 0))),
-            ("showlegend", true));
-        var sentences = all.Select(layer =>
+        var sentences = all.ConvertAll(layer =>
             $"{layer.Name}: {string.Join(", ", columns.Zip(layer.Counts, (column, n) => $"{column} {n}"))}.");
-        var altText = $"{title}. Stacked columns of {axis.Title} by {thing}. {string.Join(' ', sentences)}";
-        return Picture.Of(traces, layout, title, limit is { } line ? $"{altText} {line.Name}: {line.Count}." : altText);
+        if (limit is var (label, level))
+        {
+            marks.Add(new(label, Palette.Ink, Mark.Box(-0.5, end, level, level)) { Label = label });
+            sentences.Add($"{label}: {level}.");
+        }
+
+        var row = SheetRow.Of(axis, height: 230, new Scale(axis, tops.Append(limit?.Count ?? 0), padding: 0.01), [[.. marks]]);
+        var description = $"Stacked columns of {axis.Title} by {thing}. {string.Join(' ', sentences)}";
+        return Picture.From(new Sheet(title, description, traces, Scale.Between(-0.5, end, thing), row)
+        {
+            HasLegend = all.Count > 1,
+            XAxis = [("type", "category"), ("ticks", "")],
+            Shapes = limit is null ? [] : [LimitLine(limit.Value.Count)],
+        });
     }
 
-    private static Trace LimitLine(string name, int count, string[] columns) => new Trace("scatter").With(
-        ("name", PlotlyText.Literal(name)),
-        ("mode", "lines"),
-        ("hoverinfo", "skip"),
-        ("x", columns),
-        ("y", Array.ConvertAll(columns, _ => count)),
-        ("line", Attributes.Of(("color", Palette.FaultText), ("dash", "dash"))));
+    /// <summary>Draws how values are distributed, in one row of bars for each group.</summary>
+    /// <param name="title">What the chart shows.</param>
+    /// <param name="axis">What is measured, such as latency. A logarithmic axis suits a long tail.</param>
+    /// <param name="thing">What is counted, such as "calls".</param>
+    /// <param name="rows">Each group's name and values.</param>
+    /// <param name="thresholds">Values to mark with a named line, such as timeouts or percentiles.</param>
+    /// <param name="harmAbove">The value beyond which the bars are red. Default: none are.</param>
+    /// <exception cref="ArgumentException">There is no row, a row is empty, or a value can't be plotted.</exception>
+    public static Picture Histogram(
+        string title, Axis axis, string thing, IEnumerable<(string Name, IEnumerable<double> Values)> rows,
+        IEnumerable<(string Name, double At)>? thresholds = null, double? harmAbove = null)
+    {
+        ArgumentException.ThrowIfNullOrWhiteSpace(title);
+        ArgumentNullException.ThrowIfNull(axis);
+        return Charts.Histogram.Draw(title, axis, thing, [.. rows.Select(row => (row.Name, row.Values.ToArray()))], [.. thresholds ?? []], harmAbove);
+    }
+
+    private static DynamicObj.DynamicObj LimitLine(int level) => Attributes.Of(
+        ("type", "line"), ("xref", "paper"), ("x0", 0), ("x1", 1), ("y0", level), ("y1", level),
+        ("line", Attributes.Of(("color", Palette.Ink), ("width", 1.5), ("dash", "dash"))));
 }

@@ -4,6 +4,7 @@ namespace Fundamentals.Charts;
 
 /// <summary>
 /// A dot plot, with a row per category and a dot per series. With several series, a line spans each row's range.
+/// <c>OfUnits</c> draws one mark per request or person instead.
 /// </summary>
 /// <remarks>
 /// Dots compare many named values better than bars do, and don't need a zero baseline, so they suit a logarithmic axis.
@@ -12,8 +13,6 @@ namespace Fundamentals.Charts;
 public static class DotChart
 {
     private const int RowHeight = 30;
-
-    private const int MinHeight = 300;
 
     private static readonly string[] Symbols = ["circle", "square", "diamond", "triangle-up", "x", "star"];
 
@@ -44,6 +43,26 @@ public static class DotChart
         return Draw(title, axis, thing, rows, series);
     }
 
+    /// <summary>Draws one square per request or person, stacked at the time when it happened.</summary>
+    /// <param name="title">The title.</param>
+    /// <param name="time">The horizontal axis. It can't be logarithmic.</param>
+    /// <param name="outcomes">The possible outcomes from best to worst, each with a color of <see cref="Palette"/>.</param>
+    /// <param name="rows">
+    /// Each row's name and units. Its harmful outcomes are counted under its name, unless that has a second line.
+    /// </param>
+    /// <exception cref="ArgumentException">There is no row, or a unit has an unlisted outcome.</exception>
+    public static Picture OfUnits(
+        string title, Axis time, IReadOnlyList<(string Name, string Color)> outcomes,
+        params IEnumerable<(string Name, IEnumerable<(double At, string Outcome)> Units)> rows) =>
+        new Units(time ?? throw new ArgumentNullException(nameof(time)), outcomes, rows).Draw(title);
+
+    /// <summary>Draws one square per request or person, from left to right. A note is at a unit's index.</summary>
+    /// <inheritdoc cref="OfUnits(string, Axis, IReadOnlyList{ValueTuple{string, string}}, IEnumerable{ValueTuple{string, IEnumerable{ValueTuple{double, string}}}})"/>
+    public static Picture OfUnits(
+        string title, IReadOnlyList<(string Name, string Color)> outcomes,
+        params IEnumerable<(string Name, IEnumerable<string> Units)> rows) =>
+        new Units(null, outcomes, rows.Select(row => (row.Name, row.Units.Select((outcome, i) => ((double)i, outcome))))).Draw(title);
+
     private static Picture Draw(string? title, Axis axis, string thing, IEnumerable<string> rows, IEnumerable<(string Name, IEnumerable<double> Values)> series)
     {
         ArgumentNullException.ThrowIfNull(axis);
@@ -57,17 +76,12 @@ public static class DotChart
 
         var labels = all.Length > 1;
         Trace[] traces = [.. labels ? [Spans(names, all)] : Array.Empty<Trace>(), .. all.Select((_, i) => Dots(names, all, i, axis))];
-        var legend = labels ? Legend.HeightOf(traces, Legend.WidthBeside(names)) : 0;
-        var layout = new Layout().With(
-            ("height", Math.Max(MinHeight, 140 + legend + (names.Length * RowHeight))),
-            ("margin", Attributes.Of(("t", HouseStyle.TopMargin + legend))),
-            ("xaxis", LineChart.Draw(axis, all.SelectMany(one => one.Values)).With(("zeroline", false))),
-            ("yaxis", Attributes.Axis(thing, ("type", "category"), ("autorange", "reversed"), ("showgrid", true))),
-            ("hovermode", "closest"),
-            ("showlegend", labels),
-            ("legend", Attributes.Of(("orientation", "h"), ("x", 0), ("y", 1.02), ("yanchor", "bottom"))));
-        var altText = $"{title}. Dot plot of {axis.Title} for each {thing}. {string.Join(" ", names.Select((row, i) => $"{row}: {string.Join(", ", all.Select(one => Describe(one.Name, one.Values[i])))}."))}";
-        return Picture.Of(traces, layout, title, altText);
+        var marks = names.Select((name, row) => new Mark(
+            name, Palette.Ink, Mark.Box(all.Min(one => one.Values[row]), all.Max(one => one.Values[row]), row + 0.25, row - 0.25)));
+        var scale = new Scale(axis, all.SelectMany(one => one.Values), padding: 0.03);
+        var description = $"Dot plot of {axis.Title} for each {thing}. {string.Join(" ", names.Select((row, i) => $"{row}: {string.Join(", ", all.Select(one => Describe(one.Name, one.Values[i])))}."))}";
+        var lanes = SheetRow.OfLanes(thing, RowHeight, [.. marks]);
+        return Picture.From(new Sheet(title, description, traces, scale, lanes) { HasLegend = labels, XAxis = [("showgrid", true)] });
 
         string Describe(string name, double value) => labels ? $"{axis.Format(value)} ({name})" : axis.Format(value);
     }

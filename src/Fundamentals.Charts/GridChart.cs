@@ -7,20 +7,18 @@ public static class GridChart
 {
     private const int RowHeight = 36;
 
-    private const int MinHeight = 300;
-
     /// <summary>With more columns than this, the cells are too narrow for text, so a legend is shown instead.</summary>
     private const int MaxColumnsWithWords = 10;
 
-    // The third word's color is vermilion, which is reserved for failures.
-    private static readonly string[] Colors = [Palette.FaintGrey, Palette.ColorOf(0), Palette.ColorOf(4), Palette.Harm, Palette.ColorOf(2)];
+    private static readonly string[] Colors =
+        [Palette.FaintGrey, Palette.FillOf(Palette.Success), Palette.FillOf(Palette.Waiting), Palette.Harm, Palette.Quiet];
 
     /// <summary>Draws the table.</summary>
     /// <param name="title">The title.</param>
     /// <param name="rows">The label of the row axis.</param>
     /// <param name="columns">The label of the column axis.</param>
     /// <param name="words">
-    /// Up to four values to color. The third gets the failure color, and unlisted values are gray.
+    /// Up to four values to color: blue for success, amber for a degraded result, red for harm, and gray.
     /// </param>
     /// <param name="table">
     /// The columns from left to right, with their cells. Adjacent columns with the same name share a label.
@@ -47,25 +45,24 @@ public static class GridChart
 
         var hasWords = all.Length <= MaxColumnsWithWords;
         Trace[] traces = [Cells(all, names, words), .. hasWords ? [] : words.Select((word, i) => Key(word, Colors[i + 1]))];
-        var legend = hasWords ? 0 : Legend.HeightOf(traces.Skip(1));
         var groups = GroupsOf(all);
-        var layout = new Layout().With(
-            ("height", Math.Max(MinHeight, 130 + legend + (names.Length * RowHeight))),
-            ("margin", Attributes.Of(("t", HouseStyle.TopMargin + legend), ("b", 56))),
-            ("xaxis", Attributes.Axis(
-                columns,
-                ("range", new[] { -0.5, all.Length - 0.5 }),
+        var marks = names.Select((row, y) => new Mark(row, Palette.Ink, all.SelectMany((column, x) =>
+            hasWords || Index(column[row], words) > 0 ? Mark.Box(x - 0.5, x + 0.5, y + 0.4, y - 0.4) : [])));
+        var texts = all.Select(column => $"{column.Name}: {string.Join(", ", column.Cells.Select(cell => $"{cell.Key} {cell.Value}"))}");
+        var description = $"Table with {names.Length} rows ({rows}) and {all.Length} columns ({columns}). {string.Join("; ", texts)}.";
+        var lanes = SheetRow.OfLanes(rows, RowHeight, [.. marks]);
+        return Picture.From(new Sheet(title, description, traces, Scale.Between(-0.5, all.Length - 0.5, columns), lanes)
+        {
+            HasLegend = !hasWords,
+            XAxis =
+            [
                 ("tickvals", groups.Select(group => (group.First + group.Last) / 2.0).ToArray()),
                 ("ticktext", groups.Select(group => PlotlyText.Literal(all[group.First].Name)).ToArray()),
-                ("showgrid", false),
-                ("zeroline", false))),
-            ("yaxis", Attributes.Axis(rows, ("type", "category"), ("autorange", "reversed"), ("showgrid", false))),
-            ("showlegend", !hasWords),
-            ("legend", Attributes.Of(("orientation", "h"), ("x", 0), ("y", 1.02), ("yanchor", "bottom"), ("itemclick", false), ("itemdoubleclick", false))),
-            ("shapes", groups.Skip(1).Where(group => groups.Count < all.Length || (lastIsResult && group == groups[^1])).Select(group => Border(group.First, names.Length)).ToArray()),
-            ("annotations", hasWords ? all.SelectMany((column, x) => names.Select((row, y) => Word(column[row], x, y, words))).ToArray() : []));
-        var texts = all.Select(column => $"{column.Name}: {string.Join(", ", column.Cells.Select(cell => $"{cell.Key} {cell.Value}"))}");
-        return Picture.Of(traces, layout, title, $"{title}. Table with {names.Length} rows ({rows}) and {all.Length} columns ({columns}). {string.Join("; ", texts)}.");
+                ("ticks", ""),
+            ],
+            Shapes = groups.Skip(1).Where(group => groups.Count < all.Length || (lastIsResult && group == groups[^1])).Select(group => Border(group.First, names.Length)),
+            Annotations = hasWords ? all.SelectMany((column, x) => names.Select((row, y) => Word(column[row], x, y, words))) : [],
+        });
     }
 
     private static Trace Cells(Column[] all, string[] names, IReadOnlyList<string> words) => new Trace("heatmap").With(
@@ -75,6 +72,7 @@ public static class GridChart
         ("zmax", words.Count),
         ("colorscale", Enumerable.Range(0, words.Count + 1).Select(i => new object[] { (double)i / words.Count, Colors[i] }).ToArray()),
         ("showscale", false),
+        ("showlegend", false),
         ("xgap", 2),
         ("ygap", 2),
         ("hoverinfo", "text"),

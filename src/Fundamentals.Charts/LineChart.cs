@@ -47,18 +47,17 @@ public static class LineChart
         // Draw theoretical lines last, so that they stay visible where they match the measurements. The legend keeps
         // the given order.
         Trace[] traces = [.. series.Select((s, i) => (Series: s, Trace: Trace(s, i, x, y))).OrderBy(drawn => drawn.Series.IsTheory).Select(drawn => drawn.Trace)];
-        var legend = series.Count > 1 ? Legend.HeightOf(traces) : 0;
-        var layout = new Layout().With(
-            ("xaxis", Draw(x, series.SelectMany(s => s.Points.Select(p => p.X)))),
-            ("yaxis", Draw(y, series.SelectMany(s => s.Points.Select(p => p.Y)))),
-            ("showlegend", series.Count > 1),
-            ("hovermode", "closest"),
-            ("legend", Attributes.Of(("orientation", "h"), ("x", 0), ("y", 1.02), ("yanchor", "bottom"))),
-            ("margin", Attributes.Of(("t", HouseStyle.TopMargin + legend))))
-            .WithRoomFor(legend);
-        var altText = $"{title}. Line chart of {y.Title} against {x.Title}. {string.Join(" ", series.Select(s => Describe(s, x, y)))}";
-        return Picture.Of(traces, layout, title, altText);
+        var points = series.SelectMany(line => line.Points).ToList();
+        var marks = series.Select((line, i) =>
+            new Mark(line.Name, line.Color ?? Palette.ColorOf(i), line.Points.Select(point => (point.X, point.Y, point.Y))));
+        var row = SheetRow.Of(y, height: 260, new Scale(y, points.Select(point => point.Y), padding: 0.04), [[.. marks]]);
+        var description = $"Line chart of {y.Title} against {x.Title}. {string.Join(" ", series.Select(s => Describe(s, x, y)))}";
+        var scale = new Scale(x, points.Select(point => point.X), padding: 0.03);
+        return Picture.From(new Sheet(title, description, traces, scale, row) { HasLegend = series.Count > 1, PrefersAutoRange = true });
     }
+
+    internal static string Hover(string name, Axis x, Axis y, double at, double value) =>
+        $"{name}<br>{PlotlyText.Literal($"{x.Label}: {x.Format(at)}")}<br>{PlotlyText.Literal($"{y.Label}: {y.Format(value)}")}";
 
     private static string Finding(Axis x, Axis y, IReadOnlyList<Series> series)
     {
@@ -106,17 +105,16 @@ public static class LineChart
 
     internal static Trace Trace(Series series, int index, Axis x, Axis y)
     {
-        var color = Palette.ColorOf(index);
+        var color = series.Color ?? Palette.ColorOf(index);
         var name = PlotlyText.Literal(series.Name);
-        var hover = series.Points.Select(p =>
-            $"{name}<br>{PlotlyText.Literal(x.Label)}: {PlotlyText.Literal(x.Format(p.X))}<br>{PlotlyText.Literal(y.Label)}: {PlotlyText.Literal(y.Format(p.Y))}");
+        var hover = series.Points.Select(p => Hover(name, x, y, p.X, p.Y));
         var line = Attributes.Of(("color", color), ("width", series.IsTheory ? 2.5 : 1.2));
         if (series.IsTheory)
             line.With(("dash", Dashes[index % Dashes.Length]));
         return new Trace("scatter").With(
             ("name", name),
             ("legendrank", index + 1),
-            ("mode", series.IsTheory ? "lines" : "lines+markers"),
+            ("mode", series.IsTheory ? "lines" : series.IsDots ? "markers" : "lines+markers"),
             ("x", series.Points.Select(p => p.X).ToArray()),
             ("y", series.Points.Select(p => p.Y).ToArray()),
             ("line", line),

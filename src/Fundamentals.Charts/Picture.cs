@@ -9,22 +9,22 @@ namespace Fundamentals.Charts;
 /// <remarks>It is called Picture because Plotly.NET already has types named Chart and Figure.</remarks>
 public sealed class Picture
 {
+    private readonly Lazy<GenericChart> _chart;
     private readonly Lazy<JsonObject> _figure;
     private readonly Lazy<string> _json;
+    private readonly Sheet? _sheet;
 
-    private Picture(GenericChart chart, string? title, string altText, IReadOnlyList<Frame> frames)
+    // A sheet is laid out only when it's shown, so that adding notes to it costs nothing.
+    private Picture(Func<GenericChart> chart, string? title, string altText, IReadOnlyList<Frame> frames, Sheet? sheet = null)
     {
-        Chart = chart;
-        Title = title ?? string.Empty;
-        AltText = altText;
-        HasFrames = frames.Count > 0;
-        _figure = new(() => FigureJson.Of(chart, title, altText, frames));
+        (_chart, Title, AltText, HasFrames, _sheet) = (new(chart), title ?? string.Empty, altText, frames.Count > 0, sheet);
+        _figure = new(() => FigureJson.Of(Chart, title, altText, frames, sheet?.FullSubtitle ?? ""));
         _json = new(() => _figure.Value.ToJsonString());
     }
 
     private Picture(GenericChart chart, string title, string altText, JsonObject figure)
     {
-        (Chart, Title, AltText, HasFrames) = (chart, title, altText, figure.ContainsKey("frames"));
+        (_chart, Title, AltText, HasFrames) = (new(chart), title, altText, figure.ContainsKey("frames"));
         _figure = new(() => figure);
         _json = new(() => figure.ToJsonString());
     }
@@ -32,7 +32,7 @@ public sealed class Picture
     /// <summary>
     /// Gets the underlying chart, for use with Plotly.NET's functions. It doesn't include <see cref="Title"/>.
     /// </summary>
-    public GenericChart Chart { get; }
+    public GenericChart Chart => _chart.Value;
 
     /// <summary>Gets the title as one line of plain text. A long title wraps when drawn.</summary>
     public string Title { get; }
@@ -64,7 +64,7 @@ public sealed class Picture
         ArgumentNullException.ThrowIfNull(chart);
         ArgumentException.ThrowIfNullOrWhiteSpace(title);
         ArgumentException.ThrowIfNullOrWhiteSpace(altText);
-        return new Picture(chart, title, altText, Array.Empty<Frame>());
+        return new Picture(() => chart, title, altText, Array.Empty<Frame>());
     }
 
     /// <summary>Wraps a Plotly.NET chart, keeping its title and generating alt text from its traces.</summary>
@@ -72,7 +72,37 @@ public sealed class Picture
     public static Picture Of(GenericChart chart)
     {
         ArgumentNullException.ThrowIfNull(chart);
-        return new Picture(chart, title: null, ChartText.Of(chart), Array.Empty<Frame>());
+        return new Picture(() => chart, title: null, ChartText.Of(chart), Array.Empty<Frame>());
+    }
+
+    /// <summary>Returns the chart with a line under its title, such as how to read it.</summary>
+    /// <exception cref="InvalidOperationException">
+    /// The chart isn't a dashboard, or a line, column, dot, grid, outcome or movement chart.
+    /// </exception>
+    public Picture WithSubtitle(string subtitle) =>
+        From(Sheet with { Subtitle = subtitle ?? throw new ArgumentNullException(nameof(subtitle)) });
+
+    /// <summary>Returns the chart with more sentences and labels. Of several runs, the last gets them.</summary>
+    /// <exception cref="ArgumentException">A note is on a line, layer or row that the chart doesn't have.</exception>
+    /// <inheritdoc cref="WithSubtitle" path="/exception"/>
+    public Picture WithNotes(params IEnumerable<ChartNote> notes)
+    {
+        var last = Sheet.Columns[^1];
+        return From(Sheet with { Columns = [.. Sheet.Columns.SkipLast(1), last with { Notes = [.. last.Notes, .. notes] }] });
+    }
+
+    /// <summary>Returns the chart with named red bands. Among columns, the nth reaches from n - 0.5 to n + 0.5.</summary>
+    /// <exception cref="ArgumentException">A fault ends before it begins.</exception>
+    /// <inheritdoc cref="WithSubtitle" path="/exception"/>
+    public Picture WithFaults(params IReadOnlyList<FaultPeriod> faults)
+    {
+        if (RunChecks.ProblemWith(faults) is { } problem)
+            throw new ArgumentException($"The chart {problem}.", nameof(faults));
+        return From(Sheet with
+        {
+            Columns = [.. Sheet.Columns.Select(run => run with { Faults = [.. run.Faults, .. faults] })],
+            Description = string.Join(' ', [Sheet.Description, .. faults.Select(fault => DashboardChart.Describe(fault, Sheet.X.Format))]),
+        });
     }
 
     /// <inheritdoc/>
@@ -80,6 +110,9 @@ public sealed class Picture
 
     /// <summary>Gets whether the figure has frames, and therefore a control to select one.</summary>
     internal bool HasFrames { get; }
+
+    private Sheet Sheet => _sheet ?? throw new InvalidOperationException(
+        "Only a dashboard, or a line, column, dot, grid, outcome or movement chart, takes a subtitle, notes or faults.");
 
     /// <summary>Returns a copy of the figure that the caller may modify.</summary>
     internal JsonObject CopyFigure() => _figure.Value.DeepClone().AsObject();
@@ -97,10 +130,15 @@ public sealed class Picture
     /// <summary>Wraps finished figure JSON. The chart is its closest Plotly.NET equivalent.</summary>
     internal static Picture Of(GenericChart chart, string title, string altText, JsonObject figure) => new(chart, title, altText, figure);
 
-    internal static Picture Of(IEnumerable<Trace> traces, Layout layout, string title, string altText, IReadOnlyList<Frame>? frames = null) =>
-        new(
-            GenericChart.NewMultiChart(Microsoft.FSharp.Collections.ListModule.OfSeq(traces), layout, Defaults.DefaultConfig, Defaults.DefaultDisplayOptions),
-            title,
-            altText,
-            frames ?? []);
+    internal static Picture Of(IEnumerable<Trace> traces, Layout layout, string title, string altText, IReadOnlyList<Frame>? frames = null)
+    {
+        var chart = ChartOf(traces, layout);
+        return new(() => chart, title, altText, frames ?? []);
+    }
+
+    internal static Picture From(Sheet sheet) =>
+        new(() => ChartOf(sheet.Traces, new SheetLayout(sheet).Draw()), sheet.Title, sheet.Describe(), [], sheet);
+
+    private static GenericChart ChartOf(IEnumerable<Trace> traces, Layout layout) => GenericChart.NewMultiChart(
+        Microsoft.FSharp.Collections.ListModule.OfSeq(traces), layout, Defaults.DefaultConfig, Defaults.DefaultDisplayOptions);
 }

@@ -1,6 +1,6 @@
 namespace Fundamentals.Charts;
 
-/// <summary>One line of a <see cref="LineChart"/>.</summary>
+/// <summary>One line of a <see cref="LineChart"/> or a <see cref="DashboardChart"/>.</summary>
 /// <param name="Name">The name in the legend.</param>
 /// <param name="Points">The points, from left to right.</param>
 public sealed record Series(string Name, IReadOnlyList<(double X, double Y)> Points)
@@ -10,6 +10,15 @@ public sealed record Series(string Name, IReadOnlyList<(double X, double Y)> Poi
     /// markers. Default: false.
     /// </summary>
     public bool IsTheory { get; init; }
+
+    /// <summary>Gets the color, such as <see cref="Palette.Harm"/>. By default, the chart chooses one.</summary>
+    public string? Color { get; init; }
+
+    /// <summary>Gets whether a dashboard fills the series, on top of the areas before it in its panel.</summary>
+    public bool IsArea { get; init; }
+
+    /// <summary>Gets whether the points are separate dots, such as one per request, instead of a line.</summary>
+    public bool IsDots { get; init; }
 
     /// <summary>Creates a series by taking a measurement at each x value.</summary>
     /// <param name="name">The name in the legend.</param>

@@ -93,7 +93,8 @@ public static class SliderChart
     /// <summary>Requires identical axis titles, because a shared range needs the same quantity and unit.</summary>
     private static void CheckUnits(List<(string Step, Picture Picture)> steps, JsonObject[] figures)
     {
-        JsonNode? TitleOf(int step, string axis) => figures[step]["layout"]![axis]?["title"]?["text"];
+        JsonNode? TitleOf(int step, string axis) =>
+            figures[step]["layout"]![axis]?["uirevision"] ?? figures[step]["layout"]![axis]?["title"]?["text"];
         foreach (var axis in AxesOf(figures))
         {
             for (var i = 1; i < figures.Length; i++)
@@ -113,7 +114,7 @@ public static class SliderChart
         var layout = figure["layout"]!.AsObject();
         layout.Remove("meta");
         if (title is not null)
-            FigureJson.AddTitle(layout, title, stepTitle);
+            FigureJson.SetTitle(layout, title, stepTitle);
         return layout;
     }
 

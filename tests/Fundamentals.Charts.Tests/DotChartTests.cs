@@ -14,7 +14,36 @@ public sealed class DotChartTests
         Assert.Equal([60, 24], data[1]!["x"]!.AsArray().Select(value => value!.GetValue<double>()));
         Assert.Equal([140, 28], data[2]!["x"]!.AsArray().Select(value => value!.GetValue<double>()));
         Assert.NotEqual(data[1]!["marker"]!["symbol"].Text(), data[2]!["marker"]!["symbol"].Text());
-        Assert.Equal("reversed", figure["layout"]!["yaxis"]!["autorange"].Text());
+        Assert.Equal("[1.5,-0.5]", figure["layout"]!["yaxis"]!["range"]!.ToJsonString());
+    }
+
+    [Theory]
+    [InlineData(14, 11, 3)]
+    [InlineData(400, 397, 3)]
+    [InlineData(5600, 560, 1)]
+    public void OfUnits_DrawsASquareForEachUnitUntilThereAreTooMany_AndNeverHidesARareOutcome(int count, int harmed, int served)
+    {
+        var picture = DotChart.OfUnits("t", [("bought", Palette.Success), ("oversold", Palette.Harm)],
+            ("buyers", Enumerable.Range(0, count).Select(i => i < 3 ? "bought" : "oversold")));
+
+        var data = Figure.Parse(picture)["data"]!.AsArray();
+        var squares = data.SelectMany(kind => kind!["x"]!.AsArray().Zip(kind["base"]!.AsArray(), (x, y) => $"{x} {y}"));
+        Assert.Equal([harmed, served], data.OrderBy(kind => kind!["name"].Text() == "bought").Select(kind => kind!["x"]!.AsArray().Count));
+        Assert.Distinct(squares);
+        Assert.Equal(count > 400, picture.AltText.Contains("Each square stands for up to 10."));
+        Assert.Contains($"oversold: {count - 3:N0} of {count:N0}", picture.AltText);
+    }
+
+    [Fact]
+    public void OfUnits_InTime_PutsEachSquareNearItsTime_AndAllowsAnEmptyRow()
+    {
+        double[] times = [0, 0.6, 7.3, 10];
+
+        var picture = DotChart.OfUnits("t", new Axis("time", "s"), [("ok", Palette.Success)], ("a", times.Select(at => (at, "ok"))), ("b", []));
+
+        Assert.All(Figure.Parse(picture)["data"]![0]!["x"]!.AsArray().Zip(times), square =>
+            Assert.InRange((double)square.First! - square.Second, 0, 0.2));
+        Assert.Throws<ArgumentException>(() => DotChart.OfUnits("t", [("ok", Palette.Success)], ("a", ["lost"])));
     }
 
     [Fact]

@@ -63,6 +63,8 @@ internal static class Figure
         ["service of rude names"] = () => ServiceChart.Of([(Rude, TwoDesigns.Majority.History), ("b&c", TwoDesigns.Available.History)]),
         ["columns"] = () => ColumnChartTests.Load(),
         ["columns of rude names"] = () => ColumnChartTests.Load(Rude),
+        ["histogram"] = () => ColumnChartTests.Latencies(),
+        ["histogram of rude names"] = () => ColumnChartTests.Latencies(Rude).WithSubtitle(Rude).WithNotes(new ChartNote(Rude, 20)),
         ["dots"] = () => DotChartTests.Two(),
         ["dots of rude names"] = () => DotChart.Of(Rude, new Axis(Rude), Rude, [Rude, "b&c"], (Rude, [1, 2]), ("b&c", [2, 3])),
         ["grid"] = () => GridChartTests.Votes(),

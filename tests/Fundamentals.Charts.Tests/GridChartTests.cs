@@ -9,7 +9,7 @@ public sealed class GridChartTests
         var cells = figure["data"]![0]!["z"]!.AsArray();
 
         Assert.Equal([[1, 1, 0], [1, 2, 2]], cells.Select(row => row!.AsArray().Select(cell => cell!.GetValue<int>())));
-        Assert.Equal(["yes", "yes", "yes", "no", "nothing", "no"], figure["layout"]!["annotations"]!.AsArray().Select(text => text!["text"].Text()));
+        Assert.Equal(["yes", "yes", "yes", "no", "nothing", "no"], WordsOf(figure));
     }
 
     [Fact]
@@ -35,7 +35,7 @@ public sealed class GridChartTests
         var figure = Figure.Parse(GridChart.Of("t", "r", "c", ["yes", "no"], Enumerable.Range(0, 11).Select(i => ($"{i}", Cells("yes", "no")))));
 
         Assert.Equal(["yes", "no"], figure["data"]!.AsArray().Skip(1).Select(key => key!["name"].Text()));
-        Assert.Empty(figure["layout"]!["annotations"]!.AsArray());
+        Assert.Empty(WordsOf(figure));
     }
 
     [Fact]
@@ -52,6 +52,9 @@ public sealed class GridChartTests
 
     internal static Picture Votes() =>
         GridChart.Of("Eve lies", "who listens", "who speaks", ["yes", "no"], [("ann", Cells("yes", "yes")), ("eve", Cells("yes", "no")), ("mei", Cells("nothing", "no"))]);
+
+    private static IEnumerable<string> WordsOf(System.Text.Json.Nodes.JsonObject figure) =>
+        figure["layout"]!["annotations"]!.AsArray().Where(text => text!["name"] is null).Select(text => text!["text"].Text());
 
     private static IEnumerable<(string Row, string Word)> Cells(string ann, string bob) => [("ann", ann), ("bob", bob)];
 }

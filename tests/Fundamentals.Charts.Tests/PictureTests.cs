@@ -54,8 +54,13 @@ public sealed class PictureTests
         Assert.NotEmpty(picture.Title);
         Assert.NotEmpty(layout["title"]!["text"].Text());
         Assert.DoesNotContain("titlefont", picture.Json);
+        var hasRowLabel = layout["annotations"]?.AsArray().Any(label => (string?)label!["name"] == "row") == true;
         foreach (var (axis, value) in layout.Where(pair => pair.Key.EndsWith("axis", StringComparison.Ordinal)))
-            Assert.True(value!["title"]!["text"].Text().Length > 0, axis);
+        {
+            var isNamedOtherwise = axis == "yaxis" ? hasRowLabel : (string?)value!["ticksuffix"] is [_, ..];
+            Assert.True(value!["title"]!["text"].Text().Length > 0 || isNamedOtherwise, axis);
+        }
+
         Assert.True(layout.ContainsKey("polar") || (layout.ContainsKey("xaxis") && layout.ContainsKey("yaxis")));
     }
 
@@ -104,7 +109,7 @@ public sealed class PictureTests
         var figure = Figure.Parse(Figure.Lines());
 
         // plotly.js turns the entities back into letters, and tags into bold text.
-        Assert.Equal("What &lt;b&gt;\"x\"&lt;/b&gt;&lt;/script&gt; shows", figure["layout"]!["title"]!["text"].Text());
+        Assert.Equal("<b>What &lt;b&gt;\"x\"&lt;/b&gt;&lt;/script&gt; shows</b>", figure["layout"]!["title"]!["text"].Text());
         Assert.Equal("measured &lt;b&gt;\"x\"&lt;/b&gt;&lt;/script&gt;", figure["data"]![0]!["name"].Text());
     }
 

@@ -119,7 +119,7 @@ public sealed class SliderChartTests
         var layout = Figure.Parse(picture)["layout"]!;
 
         Assert.Equal("Whole", picture.Title);
-        Assert.Equal("<b>Whole</b><br>Line to 1", layout["title"]!["text"].Text());
+        Assert.Matches("^<b>Whole</b><br><span [^>]*>Line to 1</span>$", layout["title"]!["text"].Text());
         Assert.Equal(82, layout["margin"]!["t"]!.GetValue<double>());
         Assert.Equal("Line to 1", SliderChart.Of("k", ("one", Line((1, 1)))).Title);
     }
@@ -144,7 +144,7 @@ public sealed class SliderChartTests
         Assert.Contains("no steps", Error());
         Assert.Contains("'one' appears twice", Error(("one", Line((1, 1))), ("one", Line((1, 1)))));
         Assert.Contains("'one' has a slider of its own", Error(("one", Figure.Slider())));
-        Assert.Contains("have their yaxis at different places", Error(("one", Line((1, 1))), ("two", Figure.Named("service"))));
+        Assert.Contains("axis at different places", Error(("one", Line((1, 1))), ("two", Figure.Named("service"))));
     }
 
     private static IEnumerable<string?> Visible(JsonObject figure, string kind, string attribute) =>

@@ -30,7 +30,7 @@
     return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, inDark(inner)]));
   };
 
-  // plotly.js has titles with a few tags, of which the house style uses two: <b> for the title of a whole, and <br>.
+  // plotly.js has titles with a few tags, of which the house style uses <b> for the title, <span> for a subtitle, and <br>.
   const showTitle = (caption, text) => {
     const lines = text.split("<br>");
     const whole = lines.filter((line) => line.startsWith("<b>")).map(plain).join(" ");
@@ -105,6 +105,13 @@
     };
   };
 
+  // On a phone, the plot has only the numbers of its sentences.
+  const listSentences = (chart, sentences) => {
+    chart.querySelector(".sentences")?.remove();
+    const items = sentences.map(({ text, color }) => element("li", { style: `color: ${color}` }, plain(text)));
+    if (items.length > 0) chart.querySelector(".frame").after(element("ol", { className: "sentences" }, ...items));
+  };
+
   // On a phone, switches between a chart that fits and one at full size that scrolls.
   const addSizeButton = (chart, paint) => {
     const button = element("button", { type: "button", className: "chart-size" }, "Full size");
@@ -121,7 +128,7 @@
 
   // Whether a chart has so many labels that a phone may not have room for all of them.
   const isDense = ({ data, layout: { annotations = [], yaxis } }) =>
-    annotations.length > 6 || data.length > 7 || yaxis?.type === "category"
+    annotations.length > 6 || annotations.some(({ name }) => name === "label") || data.length > 7 || yaxis?.type === "category"
     || data.some(({ orientation, text, mode = "", y }) => (orientation === "h" && text) || mode.includes("text") || (Array.isArray(y) && typeof y[0] === "string"));
 
   const draw = async (chart) => {
@@ -151,7 +158,7 @@
       // Drawn anew, since plotly.js writes into what it is given, and keeps frames of before.
       const copy = structuredClone({ data, layout: withoutControls(layout), frames: bare, config: { ...figure.config, ...config } });
       const isFitted = narrow.matches && !chart.classList.contains("full-size");
-      if (isFitted) window.phoneCharts.fitToPhone(copy, plot.clientWidth);
+      listSentences(chart, isFitted ? window.phoneCharts.fitToPhone(copy, plot.clientWidth) : []);
       plot.style.height = `${copy.layout.height}px`;
       await Plotly.newPlot(plot, copy);
       if (isFitted) {

@@ -9,12 +9,15 @@ public sealed record DashboardRun(
     /// <summary>Gets the faults to shade in every panel. Default: none.</summary>
     public IReadOnlyList<FaultPeriod> Faults { get; init; } = [];
 
+    /// <summary>Gets the sentences and labels, which are numbered in order, run after run. Default: none.</summary>
+    public IReadOnlyList<ChartNote> Notes { get; init; } = [];
+
     /// <summary>
     /// Gets a few words on how the run ended, shown below its name. Compute them from the measurements, so that they
     /// stay true when the experiment changes. Default: empty.
     /// </summary>
     public string Outcome { get; init; } = "";
 
-    /// <summary>Gets a value indicating whether <see cref="Outcome"/> is shown in red. Default: false.</summary>
+    /// <summary>Gets a value indicating whether the name and <see cref="Outcome"/> are red. Default: false.</summary>
     public bool IsFailure { get; init; }
 }

@@ -24,15 +24,18 @@ internal static class RunChecks
         }
     }
 
+    public static string? ProblemWith(IEnumerable<FaultPeriod> faults) =>
+        faults.FirstOrDefault(fault => !(double.IsFinite(fault.From) && fault.From <= fault.To)) is { } bad
+            ? $"has the fault '{bad.Name}' from {bad.From} to {bad.To}; give it a start, and an end that isn't earlier"
+            : null;
+
     private static string? ProblemWith(DashboardRun run, DashboardRun first)
     {
         if (run.Panels.Count == 0 || run.Panels.Any(panel => panel.Lines.Count == 0))
             return "needs at least one panel, and a line in every panel";
         if (!LinesOf(run).SequenceEqual(LinesOf(first)))
             return $"needs the same metrics and lines as '{first.Name}', in the same order, because they share labels";
-        return run.Faults.FirstOrDefault(fault => !(double.IsFinite(fault.From) && fault.From <= fault.To)) is { } bad
-            ? $"has the fault '{bad.Name}' from {bad.From} to {bad.To}; give it a start, and an end that isn't earlier"
-            : null;
+        return ProblemWith(run.Faults);
     }
 
     private static IEnumerable<(int Row, string Metric, bool IsLogarithmic, string Line)> LinesOf(DashboardRun run) =>

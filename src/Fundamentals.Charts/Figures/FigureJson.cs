@@ -16,12 +16,13 @@ internal static class FigureJson
     /// <param name="title">What to put above it, or null to keep the chart's own.</param>
     /// <param name="altText">What the picture shows, in words.</param>
     /// <param name="frames">The frames of a slider, in plotly.js's form.</param>
-    public static JsonObject Of(GenericChart chart, string? title, string altText, IReadOnlyList<Frame> frames)
+    /// <param name="subtitle">Smaller text under the title.</param>
+    public static JsonObject Of(GenericChart chart, string? title, string altText, IReadOnlyList<Frame> frames, string subtitle = "")
     {
         var layout = JsonNode.Parse(Write(GenericChart.getLayout(chart)))!.AsObject();
         ApplyHouseStyle(layout);
         if (title is not null)
-            SetTitle(layout, title);
+            SetTitle(layout, title, subtitle);
         layout["meta"] = new JsonObject { ["alt"] = altText };
         var config = JsonNode.Parse(Write(GenericChart.getConfig(chart)))!.AsObject();
         config["displaylogo"] = false;
@@ -64,19 +65,20 @@ internal static class FigureJson
 
     private static bool IsDefault(JsonNode? size) => size is null || size.GetValue<double>() == DefaultSize;
 
-    private static void SetTitle(JsonObject layout, string title)
+    /// <summary>Replaces a layout's title, and makes the figure as much higher as that needs.</summary>
+    public static void SetTitle(JsonObject layout, string title, string subtitle)
     {
-        var lines = PlotlyText.Lines(title, PlotlyText.TitleLine);
-        layout["title"] = Title([.. lines.Select(PlotlyText.Literal)]);
-        AddToTopMargin(layout, lines.Count - 1);
-    }
-
-    /// <summary>Puts a title of a whole, in bold, above the title of a part that a layout has.</summary>
-    public static void AddTitle(JsonObject layout, string whole, string part)
-    {
-        var lines = PlotlyText.Lines(whole, PlotlyText.TitleLine);
-        layout["title"] = Title([.. lines.Select(line => $"<b>{PlotlyText.Literal(line)}</b>"), .. PlotlyText.Lines(part, PlotlyText.TitleLine).Where(line => line.Length > 0).Select(PlotlyText.Literal)]);
-        AddToTopMargin(layout, lines.Count);
+        string[] lines =
+        [
+            .. PlotlyText.Lines(title, PlotlyText.TitleLine).Select(line => $"<b>{PlotlyText.Literal(line)}</b>"),
+            .. PlotlyText.Lines(subtitle, PlotlyText.WideLine).Where(line => line.Length > 0)
+                .Select(line => $"<span style=\"font-size:14px;color:{Palette.Neutral}\">{PlotlyText.Literal(line)}</span>"),
+        ];
+        var before = layout["title"]?["pad"] is null ? 1 : layout["title"]!["text"]!.GetValue<string>().Split("<br>").Length;
+        var (margin, growth) = (layout["margin"] as JsonObject ?? [], (lines.Length - before) * HouseStyle.TitleLine);
+        margin["t"] = (margin["t"]?.GetValue<double>() ?? HouseStyle.TopMargin) + growth;
+        (layout["title"], layout["height"]) = (Title(lines), layout["height"]!.GetValue<double>() + growth);
+        layout["margin"] = margin;
     }
 
     /// <summary>Turns an object of Plotly.NET into JSON.</summary>
@@ -89,13 +91,6 @@ internal static class FigureJson
         // plotly draws the first of several lines half a line higher than a single one, however many they are.
         ["pad"] = new JsonObject { ["l"] = HouseStyle.TitlePadding, ["t"] = HouseStyle.TitlePadding + (lines.Count > 1 ? HouseStyle.TitleLine / 2 : 0) },
     };
-
-    private static void AddToTopMargin(JsonObject layout, int lines)
-    {
-        var margin = layout["margin"] as JsonObject ?? [];
-        margin["t"] = (margin["t"]?.GetValue<double>() ?? HouseStyle.TopMargin) + (lines * HouseStyle.TitleLine);
-        layout["margin"] = margin;
-    }
 
     private static string Write(object value) => JsonConvert.SerializeObject(value, Globals.JSON_CONFIG);
 }

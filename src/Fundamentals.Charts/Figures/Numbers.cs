@@ -19,6 +19,16 @@ internal static class Numbers
         _ => value.ToString("0.####"),
     };
 
+    /// <summary>Rounds a positive number up to 1, 2 or 5 times a power of ten.</summary>
+    public static double RoundUp(double value)
+    {
+        var power = PowerOfTen(Math.Floor(Math.Log10(value)));
+        return power * ((value / power) switch { <= 1 => 1, <= 2 => 2, <= 5 => 5, _ => 10 });
+    }
+
+    /// <summary>Raises ten to a power, to nine digits, because the last ones differ between machines.</summary>
+    public static double PowerOfTen(double exponent) => double.Parse(Math.Pow(10, exponent).ToString("G9"));
+
     /// <summary>Writes a count with its noun: 1 key, 2 keys.</summary>
     public static string Of(long count, string noun) => count == 1 ? $"1 {noun}" : $"{Count(count)} {noun}s";
 

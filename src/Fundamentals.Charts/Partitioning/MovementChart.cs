@@ -26,9 +26,16 @@ public static class MovementChart
         List<Trace> traces = [Bars("stay", Palette.Quiet, Attributes.Of(("color", Palette.Quiet)), rows.Values(count => count.Stays), rows)];
         traces.AddRange(targets.Select(target =>
             Bars($"go to {target}", colors[target], colors.MarkerOf(target), rows.Values(count => !count.Stays && count.To == target), rows)));
-        var summary = MovementText.Summary(movement);
-        string[] sentences = [title, .. summary is null ? [] : new[] { summary }, MovementText.Describe(movement)];
-        return Picture.Of(traces, LayoutOf(rows, summary), title, string.Join(". ", sentences));
+        var marks = rows.Nodes.Select((node, i) => new Mark(
+            node, Palette.Ink, Mark.Box(0, rows.Beside(i).Length > 0 ? rows.End : rows.Total(i), i + 0.4, i - 0.4)));
+        var lanes = SheetRow.OfLanes("node before the change", laneHeight: 44, [.. marks]);
+        return Picture.From(new Sheet(title, MovementText.Describe(movement), traces, Scale.Between(0, rows.End, "keys (count)"), lanes)
+        {
+            Subtitle = MovementText.Summary(movement) ?? "",
+            HasLegend = true,
+            XAxis = [("tickformat", ",d")],
+            Annotations = rows.Nodes.Select((_, i) => Beside(rows, i)).OfType<DynamicObj.DynamicObj>(),
+        });
     }
 
     private static Trace Bars(string name, string color, DynamicObj.DynamicObj marker, int[] values, MovementRows rows)
@@ -49,17 +56,6 @@ public static class MovementChart
             ("hovertext", rows.Nodes.Select((source, i) => $"of the keys of {PlotlyText.Literal(source)},<br>{Numbers.Count(values[i])} {literal}").ToArray()));
     }
 
-    private static Layout LayoutOf(MovementRows rows, string? summary) => new Layout().With(
-        ("barmode", "stack"),
-        ("bargap", 0.3),
-        ("height", Math.Max(HouseStyle.Height, 180 + (rows.Nodes.Count * 32))),
-        ("margin", Attributes.Of(("t", HouseStyle.TopMargin + (summary is null ? 0 : HouseStyle.TitleLine)))),
-        ("annotations", rows.Nodes.Select((_, i) => Beside(rows, i)).Append(Below(summary)).OfType<DynamicObj.DynamicObj>().ToArray()),
-        ("xaxis", Attributes.Axis("keys (count)", ("tickformat", ",d"), ("zeroline", false), ("range", new[] { 0, rows.End }))),
-        ("yaxis", Attributes.Axis("node before the change", ("type", "category"), ("autorange", "reversed"))),
-        ("showlegend", true),
-        ("legend", Attributes.Of(("title", Attributes.Of(("text", "keys that"))), ("traceorder", "normal")))); // continued by each name: stay, go to c
-
     /// <summary>Labels a row with the numbers that don't fit inside its segments.</summary>
     private static DynamicObj.DynamicObj? Beside(MovementRows rows, int row) => rows.Beside(row) is not { Length: > 0 } text ? null : Attributes.Of(
         ("text", PlotlyText.Literal(text)),
@@ -67,17 +63,5 @@ public static class MovementChart
         ("y", row),
         ("xanchor", "left"),
         ("xshift", 4),
-        ("showarrow", false));
-
-    private static DynamicObj.DynamicObj? Below(string? summary) => summary is null ? null : Attributes.Of(
-        ("text", PlotlyText.Literal(summary)),
-        ("xref", "paper"),
-        ("yref", "paper"),
-        ("x", 0),
-        ("xanchor", "left"),
-        ("y", 1),
-        ("yanchor", "bottom"),
-        ("yshift", 6),
-        ("font", Attributes.Of(("size", 14))),
         ("showarrow", false));
 }

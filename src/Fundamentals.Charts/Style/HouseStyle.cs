@@ -31,7 +31,7 @@ public static class HouseStyle
     /// <summary>The height in pixels of each line of a title.</summary>
     internal const int TitleLine = 22;
 
-    private const string Fonts = "system-ui, -apple-system, 'Segoe UI', Roboto, 'Helvetica Neue', Arial, sans-serif";
+    private const string Fonts = "Arial, Helvetica, 'Liberation Sans', sans-serif";
 
     // Titles are objects and titlefont is avoided, so that both plotly.js 2 and 3 accept the template.
     private static readonly string Text = new JsonObject
@@ -52,7 +52,7 @@ public static class HouseStyle
                 ["yref"] = "container",
                 ["yanchor"] = "top",
                 ["pad"] = new JsonObject { ["l"] = TitlePadding, ["t"] = TitlePadding },
-                ["font"] = new JsonObject { ["size"] = 17 },
+                ["font"] = new JsonObject { ["size"] = 18 },
             },
             ["margin"] = new JsonObject { ["l"] = LeftMargin, ["r"] = RightMargin, ["t"] = TopMargin, ["b"] = 56 },
             ["xaxis"] = Axis(),
@@ -71,8 +71,10 @@ public static class HouseStyle
         ["automargin"] = true,
         ["gridcolor"] = Palette.Grid,
         ["linecolor"] = Palette.Reference,
-        ["zerolinecolor"] = Palette.Reference,
+        ["tickcolor"] = Palette.Quiet,
+        ["tickfont"] = new JsonObject { ["color"] = Palette.Neutral },
+        ["zerolinecolor"] = Palette.Quiet,
         ["zerolinewidth"] = 1,
-        ["title"] = new JsonObject { ["standoff"] = 12 },
+        ["title"] = new JsonObject { ["standoff"] = 10, ["font"] = new JsonObject { ["size"] = 13 } },
     };
 }

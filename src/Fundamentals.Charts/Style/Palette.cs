@@ -88,9 +88,12 @@ public static class Palette
     }
 
     /// <summary>Returns the lighter shade in which a line's color fills an area. Harm stays strong.</summary>
-    internal static string FillOf(string color) => color is Neutral or Demand
+    internal static string FillOf(string color) => color == Neutral
         ? Quiet
         : Array.Find(Hue.Versions, hue => hue.Line.Light == color)?.Stripe.Light ?? color;
+
+    internal static string Translucent(string color, double opacity) => FormattableString.Invariant(
+        $"rgba({string.Join(", ", Convert.FromHexString(color.AsSpan(1)))}, {opacity})");
 
     /// <summary>Returns the WCAG 2.2 contrast ratio of two colors, from 1 (none) to 21 (black on white).</summary>
     /// <param name="first">As <c>#rrggbb</c>.</param>

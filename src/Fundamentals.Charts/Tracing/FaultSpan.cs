@@ -25,14 +25,8 @@ internal sealed record FaultSpan(Fault Fault, TimeSpan From, TimeSpan To, TimeSp
     public static IReadOnlyList<FaultSpan> Of(FaultSchedule schedule, TimeSpan to) =>
         [.. schedule.Faults.Where(fault => fault.At <= to).Select(fault => new FaultSpan(fault.Fault, fault.At, Min(fault.At + fault.For ?? to, to), fault.At, fault.At + fault.For))];
 
-    /// <summary>Gets the color with which every chart shades a kind of fault.</summary>
-    public static string FillOf(FaultKind kind) => kind switch
-    {
-        FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Isolate => "rgba(213, 94, 0, 0.13)",
-        FaultKind.Crash => "rgba(31, 41, 51, 0.30)",
-        FaultKind.Hold or FaultKind.Pause => "rgba(0, 114, 178, 0.18)",
-        _ => "rgba(230, 159, 0, 0.25)",
-    };
+    /// <summary>Gets the red with which a chart shades a fault. A crash is darker, and overlapping faults add up.</summary>
+    public static string FillOf(FaultKind kind) => Palette.Translucent(Palette.Harm, kind == FaultKind.Crash ? 0.25 : 0.1);
 
     private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;
 

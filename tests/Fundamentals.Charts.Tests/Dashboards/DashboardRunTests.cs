@@ -32,44 +32,24 @@ public sealed class DashboardRunTests
     }
 
     [Fact]
-    public void OfRuns_Lines_AreLabeledWithTheLastRunsFinalValues()
+    public void OfRuns_Lines_AreNamedOnceWhereThereAreSeveral_AndOnlyALimitGetsANumber()
     {
-        var layout = Draw(Calm, Storm)["layout"]!;
+        Series[] limited = [new("busy", [(0, 1), (30, 9)]), Series.Theory("limit", [0, 30], _ => 25)];
 
-        Assert.False(layout["showlegend"]!.GetValue<bool>());
-        Assert.Equal(
-            [
-                "sent<br>last: <b>900</b> at y 900",
-                "served<br>last: <b>0</b> at y 0",
-                "wait<br>last: <b>90 ms</b> at y2 90",
-            ],
-            Labels(layout).Where(label => label["ay"] is not null)
-                .Select(label => $"{label["text"]} at {label["yref"]} {Number(label["y"])}"));
+        Assert.Equal(["sent", "served"], Texts(Draw(Calm, Storm), "label"));
+        Assert.Equal(["limit: 25"], Texts(Draw(new DashboardRun("", (new("load"), limited))), "label"));
     }
 
     [Fact]
-    public void OfRuns_ALineThatRisesAndFallsBack_HasEachRunsPeakLabeledWhereItOccurs()
+    public void OfRuns_Areas_AreStackedAndTheScaleFitsTheirSum()
     {
-        static DashboardRun Queue(double at, double peak) =>
-            new("", (new("queue", "requests"), [new("jobs", [(0, 1), (at, peak), (30, 3)])]));
+        Series Area(string name, double y) => new(name, [(0, y), (30, y)]) { IsArea = true };
 
-        var labels = Labels(Draw(Queue(at: 10, peak: 5), Queue(at: 15, peak: 600))["layout"]!).ToList();
+        var figure = Draw(new DashboardRun("", (new("load"), [Area("served", 60), Area("wasted", 40)])));
 
-        Assert.Equal("jobs", Assert.Single(labels, label => label["ay"] is not null)["text"].Text());
-        Assert.Equal(
-            [("peak: <b>5</b>", "x", 10, 5), ("peak: <b>600</b>", "x2", 15, 600)],
-            labels.Where(label => label["xref"].Text() != "paper")
-                .Select(label => (label["text"].Text(), label["xref"].Text(), Number(label["x"]), Number(label["y"]))));
-    }
-
-    [Fact]
-    public void OfRuns_ASpikeBelowAnotherLine_IsLabeledWithItsLastValue()
-    {
-        Series[] lines = [new("sent", [(0, 1), (30, 100)]), new("done", [(0, 1), (15, 16), (30, 0)])];
-
-        var labels = Labels(Draw(new DashboardRun("", (new("load"), lines)))["layout"]!);
-
-        Assert.Contains("done<br>last: <b>0</b>", labels.Select(label => label["text"].Text()));
+        Assert.Single(figure["data"]!.AsArray().Select(area => area!["stackgroup"].Text()).Distinct());
+        Assert.Equal(Palette.Harm, figure["data"]![1]!["fillcolor"].Text());
+        Assert.InRange(Values(figure["layout"]!["yaxis"]!["range"])[1], 100, 105);
     }
 
     [Fact]
@@ -98,77 +78,21 @@ public sealed class DashboardRunTests
 
         var colors = figure["data"]!.AsArray().Select(line => line!["line"]!["color"].Text()).ToList();
         Assert.Equal([Palette.Ink, Palette.ColorOf(0)], colors.Take(2));
-        Assert.Equal(colors, Labels(figure["layout"]!).Take(4).Select(label => label["font"]!["color"].Text()));
+        Assert.Equal(colors, Labels(figure["layout"]!).Skip(1).Select(label => label["font"]!["color"].Text()));
         Assert.All(colors, color => Assert.True(Palette.ContrastOf(color, Palette.Paper) >= 4.5));
     }
 
-    [Theory]
-    [InlineData(100, "x")]
-    [InlineData(0, "paper")]
-    public void OfRuns_Limit_IsLabeledOnItsLineUnlessAnotherCrossesThere(double start, string reference)
-    {
-        Series[] lines =
-            [new("sent", [(0, 0), (1, start), (29, start), (30, 100)]), Series.Theory("limit", [0, 30], _ => 25)];
-
-        var labels = Labels(Draw(new DashboardRun("", (new("load"), lines)))["layout"]!);
-
-        var label = Assert.Single(labels, label => label["text"].Text().Contains("limit", StringComparison.Ordinal));
-        Assert.Equal(reference, label["xref"].Text());
-        Assert.InRange(Number(label["y"]), 25, 35);
-    }
-
     [Fact]
-    public void OfRuns_LineThatEndsElsewhereInAnEarlierRun_IsLabeledThereToo()
-    {
-        static IEnumerable<string> Inside(params DashboardRun[] runs) => Labels(Draw(runs)["layout"]!)
-            .Where(label => label["xref"].Text() == "x").Select(label => label["text"].Text());
-
-        Assert.Contains("sent: <b>40</b>", Inside(Calm, Storm));
-        Assert.Empty(Inside(Calm, Calm));
-    }
-
-    [Fact]
-    public void OfRuns_ConstantLine_IsLabeledWithJustItsValue()
-    {
-        var layout = Draw(new DashboardRun("", (new("load"), [new("limit", [(0, 5), (9, 5)])])))["layout"]!;
-
-        Assert.Equal("limit<br><b>5</b>", Labels(layout).First()["text"].Text());
-    }
-
-    [Fact]
-    public void OfRuns_LogarithmicMetric_LabelsTheLineAtItsLogarithm()
-    {
-        var run = new DashboardRun("", (new("wait") { IsLogarithmic = true }, [new("p99", [(0, 1), (1, 1000)])]));
-        var layout = Draw(run)["layout"]!;
-
-        Assert.Equal(3, Number(Labels(layout).First()["y"]));
-        Assert.InRange(Values(layout["yaxis"]!["range"])[1], 3, 3.5);
-    }
-
-    [Fact]
-    public void OfRuns_Faults_AreShadedInEveryPanelOfTheirRunWithinTheTimeAxis()
+    public void OfRuns_Faults_AreShadedInTheirRunWithinTheTimeAxis()
     {
         var run = Storm with { Faults = [new("stall", 10, double.PositiveInfinity), new("later", 40, 50)] };
         var layout = Draw(Calm, run)["layout"]!;
 
         Assert.Equal(
-            [("x2", 10, 30), ("x2", 10, 30)],
+            [("x2", 10, 30)],
             layout["shapes"]!.AsArray()
                 .Select(band => (band!["xref"].Text(), Number(band["x0"]), Number(band["x1"]))));
-        Assert.DoesNotContain(Labels(layout), label => label["text"].Text() == "later");
-    }
-
-    [Theory]
-    [InlineData(3, 27, 0.5, "center")]
-    [InlineData(6, 9, 0.25, "center")]
-    [InlineData(0.3, 1.5, 0.01, "left")]
-    [InlineData(28.5, 30, 1, "right")]
-    public void OfRuns_FaultName_IsAboveItsBand(double from, double to, double x, string anchor)
-    {
-        var layout = Draw(Storm with { Faults = [new("stall", from, to)] })["layout"]!;
-        var name = Labels(layout).Single(label => label["text"].Text() == "stall");
-
-        Assert.Equal((x, anchor), (Number(name["x"]), name["xanchor"].Text()));
+        Assert.DoesNotContain(Labels(layout), label => label["text"].Text().Contains("later"));
     }
 
     [Fact]
@@ -179,7 +103,7 @@ public sealed class DashboardRunTests
         var red = Labels(Draw(Calm, Storm)["layout"]!)
             .Where(label => label["font"]!["color"].Text() == Palette.FaultText);
 
-        Assert.Equal(["stays down", "stall"], red.Select(label => label["text"].Text()));
+        Assert.Equal(["<b>storm</b><br>stays down", "<b>stall</b>"], red.Select(label => label["text"].Text()));
         Assert.DoesNotContain(Palette.Harm, lines.Select(line => line!["line"]!["color"].Text()));
         Assert.Equal(12, lines.Select(line => line!["line"]!.ToJsonString()).Distinct(StringComparer.Ordinal).Count());
     }
@@ -194,23 +118,12 @@ public sealed class DashboardRunTests
         Assert.Equal(gaps, line["y"]!.AsArray().Count(y => y is null));
     }
 
-    // These labels make the chart 600 px high, which is also what Plotly.NET sets when no height is given.
-    [Fact]
-    public void OfRuns_AsHighAsTheDefault_KeepsItsHeight()
-    {
-        static Series[] Lines(int count, string name) => [.. Enumerable.Repeat(new Series(name, [(0, 1)]), count)];
-        Series[] lines = [.. Lines(6, "first"), .. Lines(2, "first second"), .. Lines(2, "first second third")];
-        var run = new DashboardRun("", (new("load"), lines));
-
-        Assert.InRange(Number(Draw(run)["layout"]!["height"]), 600, 601);
-    }
-
     [Fact]
     public void OfRuns_NamesWithMarkup_StayText()
     {
         var texts = Labels(Figure.Parse(Named("<i>&"))["layout"]!).Select(label => label["text"].Text()).ToList();
 
-        Assert.Equal(5, texts.Count);
+        Assert.Equal(4, texts.Count);
         Assert.All(texts, text => Assert.Contains("&lt;i&gt;&amp;", text, StringComparison.Ordinal));
         Assert.All(texts, text => Assert.DoesNotContain("<i>", text, StringComparison.Ordinal));
     }
@@ -241,7 +154,7 @@ public sealed class DashboardRunTests
     internal static Picture Named(string name) => DashboardChart.OfRuns(
         name,
         Time,
-        new DashboardRun(name, (new(name, name[..3]), [new(name, [(0, 1), (9, 2)])]))
+        new DashboardRun(name, (new(name, name), [new(name, [(0, 1), (9, 2)])]))
         {
             Outcome = name,
             Faults = [new(name, 1, 2)],
@@ -249,6 +162,9 @@ public sealed class DashboardRunTests
 
     internal static IEnumerable<JsonNode> Labels(JsonNode layout) =>
         layout["annotations"]!.AsArray().OfType<JsonNode>();
+
+    internal static IEnumerable<string> Texts(JsonNode figure, string name) =>
+        Labels(figure["layout"]!).Where(label => (string?)label["name"] == name).Select(label => label["text"].Text());
 
     internal static double Number(JsonNode? node) => node!.GetValue<double>();
 

@@ -51,7 +51,7 @@ public sealed class TimelineBandTests
         StringComparison.Ordinal);
 
     [Fact]
-    public void OperationTimeline_BandsOfATrace_LieBehindTheOperationsInTheColoursOfTheFaults()
+    public void OperationTimeline_BandsOfATrace_LieBehindTheOperationsInRed()
     {
         var (history, trace) = RecordedRun.Of(Faults);
 
@@ -59,7 +59,7 @@ public sealed class TimelineBandTests
 
         var layout = JsonNode.Parse(picture.Json)!["layout"]!;
         Assert.Equal(
-            [(10, 30, "rgba(213, 94, 0, 0.13)"), (25, 37, "rgba(0, 114, 178, 0.18)")],
+            [(10, 30, "rgba(185, 36, 26, 0.1)"), (25, 37, "rgba(185, 36, 26, 0.1)")],
             layout["shapes"]!.AsArray().Select(shape => (shape!["x0"]!.GetValue<double>(), shape["x1"]!.GetValue<double>(), shape["fillcolor"]!.GetValue<string>())));
         Assert.Equal(["Partition left | right", "Pause right"], layout["annotations"]!.AsArray().Select(label => label!["text"]!.GetValue<string>()));
         Assert.Contains("Shaded periods: Partition left | right from 10 to 30 ms; Pause right from 25 to 37 ms.", picture.AltText, StringComparison.Ordinal);

@@ -39,10 +39,12 @@ public sealed class MovementChartTests
         var ring = Figure.Ring(10);
         var removed = Movement.Between(ring, ring.Remove("node-b"), Figure.TenThousand);
 
-        Assert.Contains($"{toNew:N0} go to node-e, {added.Moves.Count - toNew:N0} move between existing nodes", Texts(added));
-        Assert.Contains($"{removed.Moves.Count:N0} leave node-b, none move between the remaining nodes", Texts(removed));
+        Assert.Contains($"{toNew:N0} go to node-e, {added.Moves.Count - toNew:N0} move between existing nodes", Title(added));
+        Assert.Contains($"{removed.Moves.Count:N0} leave node-b, none move between the remaining nodes", Title(removed));
         Assert.Contains($". {toNew:N0} go to node-e, ", MovementChart.Of(added).AltText);
-        Assert.DoesNotContain(Texts(Movement.Between(ring, ring.Remove("node-b").Add("node-x"), Figure.TenThousand)), text => text.Contains("between"));
+        Assert.DoesNotContain("between", Title(Movement.Between(ring, ring.Remove("node-b").Add("node-x"), Figure.TenThousand)));
+
+        static string Title(Movement movement) => Figure.Parse(MovementChart.Of(movement))["layout"]!["title"]!["text"].Text();
     }
 
     [Fact]

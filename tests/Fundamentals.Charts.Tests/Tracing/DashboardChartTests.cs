@@ -5,14 +5,15 @@ public sealed class DashboardChartTests
     private static readonly Axis Time = new("time", "s");
 
     [Fact]
-    public void Of_TwoMetrics_DrawsARowForEachAndNamesLinesOnce()
+    public void Of_TwoMetrics_DrawsARowForEachAndNamesItsLines()
     {
         var figure = Figure.Parse(Two());
 
-        Assert.Equal([("a", "y", true), ("b", "y", true), ("a", "y2", false), ("b", "y2", false)], figure["data"]!.AsArray().Select(line => (line!["name"].Text(), line["yaxis"].Text(), line["showlegend"]!.GetValue<bool>())));
+        Assert.Equal(["a y", "b y", "a y2", "b y2"], figure["data"]!.AsArray().Select(line => $"{line!["name"]} {line["yaxis"]}"));
         Assert.Equal(figure["data"]![1]!["line"]!["color"].Text(), figure["data"]![3]!["line"]!["color"].Text());
-        Assert.Equal(["1/s", "count"], new[] { "yaxis", "yaxis2" }.Select(axis => figure["layout"]![axis]!["title"]!["text"].Text()));
-        Assert.Equal(["<b>requests</b>", "<b>in line</b>"], figure["layout"]!["annotations"]!.AsArray().Select(label => label!["text"].Text()));
+        Assert.Equal(
+            ["<b>Requests</b>", "1/s", "a", "b", "<b>In line</b>", "a", "b"],
+            figure["layout"]!["annotations"]!.AsArray().Select(label => label!["text"].Text()));
     }
 
     [Fact]

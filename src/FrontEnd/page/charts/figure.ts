@@ -2,6 +2,7 @@
 
 export interface Font {
   size?: number;
+  color?: string;
 }
 
 export interface Axis {
@@ -13,11 +14,21 @@ export interface Axis {
 }
 
 export interface Annotation {
+  /** What a measured chart uses it for, such as "row" or "sentence". */
+  name?: string;
+  xshift?: number;
+  yshift?: number;
   text?: string;
   x?: number;
   xref?: string;
   font?: Font;
   [other: string]: unknown;
+}
+
+export interface Shape {
+  name?: string;
+  xsizemode?: string;
+  path?: string;
 }
 
 export interface Layout {
@@ -27,7 +38,7 @@ export interface Layout {
   showlegend?: boolean;
   legend?: { orientation?: string; title?: { text?: string; side?: string }; [other: string]: unknown };
   annotations?: Annotation[];
-  shapes?: { xsizemode?: string }[];
+  shapes?: Shape[];
   xaxis?: Axis;
   yaxis?: Axis;
   [other: string]: unknown;

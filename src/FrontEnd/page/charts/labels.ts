@@ -1,4 +1,5 @@
 // Labels were placed for a wide chart. In a narrow one, they move apart, and those with no room left are hidden.
+import type { Layout } from "./figure";
 
 export interface Box {
   left: number;
@@ -38,14 +39,22 @@ export function placeLabels(labels: Box[], bounds: Box, obstacles: Box[] = []): 
 
 /** Spreads out the labels of a drawn plot. The figure lists the most important ones first. */
 export function spreadLabels(plot: HTMLElement): void {
-  const labels = [".annotation-text-g", ".textpoint"]
+  const texts = [".annotation-text-g", ".textpoint"]
     .flatMap((selector) => [...plot.querySelectorAll<SVGElement>(selector)])
     .filter((label) => label.textContent.trim());
+  const annotationOf = (text: SVGElement) =>
+    (plot as { layout?: Layout }).layout?.annotations?.[Number(text.closest<SVGElement>(".annotation")?.dataset.index)];
+  // A sentence's number has to stay on its badge.
+  const numbers = texts.filter((text) => annotationOf(text)?.name === "number");
+  for (const text of texts) text.classList.toggle("on-fill", numbers.includes(text) || !!annotationOf(text)?.bgcolor);
+  const labels = texts.filter((text) => !numbers.includes(text));
   for (const { style } of labels) Object.assign(style, { translate: "", visibility: "" });
   const boxOf = (label: Element) => (label.querySelector("text") ?? label).getBoundingClientRect();
   const { left, top, width, height } = plot.getBoundingClientRect();
   const bounds = { left: left + gapPx, top, width: width - 2 * gapPx, height };
-  const shifts = placeLabels(labels.map(boxOf), bounds, [...plot.querySelectorAll(".ytick")].map(boxOf));
+  // A grid's words belong in their cells, even under a badge.
+  const obstacles = [...plot.querySelectorAll(".ytick"), ...plot.querySelector(".hm") ? [] : numbers];
+  const shifts = placeLabels(labels.map(boxOf), bounds, obstacles.map(boxOf));
   labels.forEach(({ style }, at) => {
     const shift = shifts[at];
     if (shift) style.translate = `${shift.x}px ${shift.y}px`;

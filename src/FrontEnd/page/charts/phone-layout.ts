@@ -1,5 +1,6 @@
 // Charts are designed for 760 px. This rearranges a figure for a phone without making its text too small to read.
 import type { Annotation, Axis, Figure, Layout, Trace } from "./figure";
+import { fitNotes, type Sentence } from "./notes";
 import { lengthOf, wrap } from "./text";
 
 const fontSize = 11;
@@ -94,14 +95,16 @@ function legendHeight({ data, layout }: Figure, width: number): number {
   return (Math.ceil(lines / columns) + (layout.legend?.title?.text ? 1 : 0)) * legendRowPx + 10;
 }
 
-function fitMargins(figure: Figure, width: number): void {
+function fitMargins(figure: Figure, width: number, rise: number): void {
   const { layout } = figure;
   const { t: top = 20, b: bottom = 56, r: right = 0 } = layout.margin ?? {};
-  const hasHeading = layout.annotations?.some(({ yref, y }) => yref === "paper" && Number(y) >= 1);
-  const newTop = hasHeading ? 34 : 14;
+  const hasHeading = layout.annotations?.some(({ name, yref, y }) => !name && yref === "paper" && Number(y) >= 1);
+  const newTop = (hasHeading ? 34 : 14) + rise;
   const plotHeight = layout.polar ? width - 50 : (layout.height ?? 420) - top - bottom;
   const hasLabelsOnRight = right > 100;
-  layout.margin = { l: 8, r: hasLabelsOnRight ? 52 : 12, t: newTop, b: Math.min(bottom, 44) };
+  // Under a slider, row labels may have stayed on the left.
+  const left = layout.annotations?.some(({ name, xshift }) => name === "row" && xshift) ? layout.margin?.l : 8;
+  layout.margin = { l: left, r: hasLabelsOnRight ? 52 : 12, t: newTop, b: Math.min(bottom, 44) };
   layout.height = Math.round(newTop + plotHeight + Math.min(bottom, 44) + legendHeight(figure, width));
 }
 
@@ -109,29 +112,33 @@ function fitLayout(layout: Layout, figure: Figure, width: number): void {
   for (const axis of axesOf(layout, "x")) fitXAxis(axis, figure.data, width);
   for (const axis of axesOf(layout, "y")) fitYAxis(axis, figure.data);
   // Text in boxes with a fixed width already fits them, and would overflow if it were wrapped again.
-  if (layout.shapes?.some(({ xsizemode }) => xsizemode === "pixel")) return;
+  if (layout.shapes?.some(({ name, xsizemode }) => !name && xsizemode === "pixel")) return;
   const columns = Math.max(0, ...figure.data.map(columnsOf));
   for (const annotation of layout.annotations ?? []) {
     // A heading may span the plot, a grid's label its cell, and any other label half of the plot.
-    const parts = annotation.yref === "paper" ? 1 : columns || 2;
+    const parts = annotation.yref === "paper" && annotation.name !== "label" ? 1 : columns || 2;
     fitAnnotation(annotation, charactersIn(width * plotShare / parts), parts > 8 ? smallFontSize : fontSize);
   }
 }
 
-/** Changes the figure in place to fit the given width in pixels. */
-export function fitToPhone(figure: Figure, width: number): void {
+/** Changes the figure in place to fit the given width in pixels. Returns the sentences to list below it. */
+export function fitToPhone(figure: Figure, width: number): Sentence[] {
   const { data, layout, frames } = figure;
+  // A slider's steps address annotations by position, so its sentences have to stay.
+  const hasSteps = frames.some((frame) => frame.layout?.annotations);
+  const { sentences, rise } = hasSteps ? { sentences: [], rise: 0 } : fitNotes(layout, width, charactersIn(width * plotShare));
   for (const trace of [...data, ...frames.flatMap((frame) => frame.data ?? [])]) fitTrace(trace, width);
   for (const frame of frames) {
     delete frame.layout?.legend;
     if (frame.layout) fitLayout(frame.layout, figure, width);
   }
   fitLayout(layout, figure, width);
-  fitMargins(figure, width);
+  fitMargins(figure, width, rise);
   layout.font = { ...layout.font, size: fontSize };
   layout.legend = {
     ...layout.legend,
     orientation: "h", xref: "container", x: 0.01, xanchor: "left", yref: "container", y: 0, yanchor: "bottom",
     title: { ...layout.legend?.title, side: "top" },
   };
+  return sentences;
 }
