@@ -31,6 +31,7 @@ internal sealed class Canvas(double width)
     private readonly Dictionary<string, Ink> _fills = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Ink> _strokes = new(StringComparer.Ordinal);
     private readonly Dictionary<int, StrongBox<Box>> _badges = [];
+    private string _title = "";
     private double _pictureTop;
     private double? _pictureBottom;
     private bool _hasPanels;
@@ -42,11 +43,10 @@ internal sealed class Canvas(double width)
     /// <summary>Draws the title and a line on how to read the diagram, and returns the y below them.</summary>
     public double Heading(string title, string howToRead)
     {
-        title = Font.Clean(title, MaxTitleLength);
-        Markers.AddText("heading", title);
+        Markers.AddText("heading", _title = Font.Clean(title, MaxTitleLength));
         if (howToRead.Length > 0)
             Markers.AddText("key", howToRead);
-        var y = Paragraph(new(Margin, Margin), width - (2 * Margin), title, Font.Title);
+        var y = Paragraph(new(Margin, Margin), width - (2 * Margin), _title, Font.Title);
         return _pictureTop = Paragraph(new(Margin, y + 2), width - (2 * Margin), howToRead, Font.Body, Ink.Quiet);
     }
 
@@ -55,17 +55,19 @@ internal sealed class Canvas(double width)
     {
         var (room, keyWidth) = (width - (2 * Margin), Font.Small.WidthOf(howToRead));
         var (y, keyTop) = (14.0, 0.0);
-        Write("heading", Font.Clean(title, MaxTitleLength), Font.Title, isHarm: false);
-        if (verdict is not null)
-            Write("verdict", verdict.Text, Font.Verdict, verdict.IsHarm);
+        Write("heading", _title = Font.Clean(title, MaxTitleLength), Font.Title, Ink.Text);
+        if (verdict is { IsHarm: true })
+            Write("verdict", verdict.Text, Font.Verdict, Hue.Fault.Line);
+        else if (verdict is not null)
+            Write("key", verdict.Text, Font.Body, Ink.Quiet);
         Markers.AddText("key", howToRead);
         var corner = keyTop > 0 ? new Spot(width - Margin - keyWidth, keyTop) : new(Margin, y);
         return _pictureTop = Math.Max(y, Paragraph(corner, room, howToRead, Font.Small, Ink.Quiet));
 
-        void Write(string kind, string text, Font font, bool isHarm)
+        void Write(string kind, string text, Font font, Ink ink)
         {
-            Markers.AddText(kind, text, isHarm: isHarm);
-            y = Paragraph(new(Margin, y), room, text, font, isHarm ? Hue.Fault.Line : null) + 1;
+            Markers.AddText(kind, text, isHarm: ink == Hue.Fault.Line);
+            y = Paragraph(new(Margin, y), room, text, font, ink) + 1;
             keyTop = font.WidthOf(text) + 30 + keyWidth <= room ? y - 19 : keyTop;
         }
     }
@@ -127,6 +129,20 @@ internal sealed class Canvas(double width)
 
     public void CenteredText(Spot center, string text, Font font, Ink? ink = null) =>
         Text(center with { X = center.X - (font.WidthOf(text) / 2) }, text, font, ink);
+
+    /// <summary>Draws a value in its colors, with stripes around its text if it's out of date.</summary>
+    public void Value(Box box, string text, Hue hue, bool isStale = false, Ink? ink = null)
+    {
+        text = Font.Value.Fit(text, box.Width - 4);
+        Rectangle(box, hue.Fill, hue.Line);
+        if (isStale)
+        {
+            Stripes(box.Grow(-2), hue.Stripe);
+            Rectangle(Geometry.Around(box.Middle(), Math.Min(box.Width - 2, Font.Value.WidthOf(text) + 6), 16), hue.Fill);
+        }
+
+        CenteredText(box.Middle(), text, Font.Value, ink);
+    }
 
     public void Rectangle(Box box, Ink fill, Ink? line = null, double radius = 4, bool isDashed = false)
     {
@@ -215,20 +231,11 @@ internal sealed class Canvas(double width)
         CenteredText(center, number.ToString(CultureInfo.InvariantCulture), Font.Value, Ink.Paper);
     }
 
-    /// <summary>Draws a red band with a dashed line, for a partition, or only the line if some nodes get across.</summary>
-    public void Barrier(double left, double right, double y, bool isPartial = false)
-    {
-        if (!isPartial)
-            Rectangle(new(left, y - 8, right - left, 16), Hue.Fault.Fill, radius: 2);
-        Line(new(left, y), new(right, y), Hue.Fault.Line, 1.5, isDashed: true);
-    }
-
-    /// <summary>Finishes the image.</summary>
-    /// <param name="bottom">The y below the last shape.</param>
-    /// <param name="altText">What the image shows.</param>
+    /// <summary>Finishes the image at a y. Its text alternative is the title and then some sentences.</summary>
     // Light colors are attributes, so that the image survives a host that removes style sheets.
-    public Diagram ToDiagram(double bottom, string altText)
+    public Diagram ToDiagram(double bottom, IEnumerable<string?> sentences)
     {
+        var altText = string.Join('\n', sentences.Where(one => one is [_, ..]).Prepend($"{_title.TrimEnd('.')}."));
         var (height, paper) = (Math.Ceiling(bottom + Margin), Fill(Ink.Paper));
         if (!_hasPanels)
             Markers.AddPart(new(4, _pictureTop + 2, width - 8, (_pictureBottom ?? (bottom + 12)) - _pictureTop - 2));

@@ -33,8 +33,7 @@ public static class CaseDiagram
         var layout = new Layout(canvas, cases, top: canvas.Heading(title, Clean(howToRead)) + 12);
         foreach (var (column, one) in cases.Index())
             layout.Draw(one, column);
-        var lines = cases.SelectMany(Describe).Prepend(howToRead).Prepend($"{title.TrimEnd('.')}.");
-        return canvas.ToDiagram(layout.Bottom, string.Join('\n', lines.Where(line => line.Length > 0).Select(Clean)));
+        return canvas.ToDiagram(layout.Bottom, cases.SelectMany(Describe).Prepend(howToRead).Select(Clean));
     }
 
     private static string Clean(string sentence) => Font.Clean(sentence, MaxSentenceLength);
@@ -53,8 +52,6 @@ public static class CaseDiagram
         .. one.Arrows.Select(arrow => $"{arrow.From} → {arrow.To}{(arrow.Label is null ? "" : $": {arrow.Label}")}."),
         one.Caption,
     ];
-
-    private static Hue HueOf(CaseValue value) => value.Color == CaseValue.Red ? Hue.Fault : Hue.OfVersion(value.Color);
 
     private static double HeightOf(CaseBox box) => 32 + (box.Values.Count * ValueHeight)
         + (box.Note.Length > 0 ? TextHeight : 0) + (box.Result.Length > 0 ? TextHeight + 2 : 0);
@@ -151,7 +148,7 @@ public static class CaseDiagram
                 : (new Spot(start.X + (side * _boxWidth / 2), start.Y - (side * 15)),
                     new Spot(end.X - (side * _boxWidth / 2), end.Y - (side * 15)));
             var isBold = label is { Color: not CaseValue.Gray };
-            _canvas.Arrow(start, end, isBold ? HueOf(label!).Line : Ink.Quiet, isBold ? 2.5 : 1.4);
+            _canvas.Arrow(start, end, isBold ? Hue.OfVersion(label!.Color).Line : Ink.Quiet, isBold ? 2.5 : 1.4);
             if (label is not null)
                 DrawValue(label, Geometry.Around(start.Toward(end, 0.44), Font.Value.WidthOf(label.Text) + 12, 20));
         }
@@ -159,8 +156,7 @@ public static class CaseDiagram
         private void DrawValue(CaseValue value, Box place)
         {
             var (middle, ink) = (place.Middle(), value.Color == CaseValue.Gray ? Ink.Quiet : Ink.Text);
-            _canvas.Rectangle(place, HueOf(value).Fill, HueOf(value).Line);
-            Label(middle, value.Text, Font.Value, place.Width, ink);
+            _canvas.Value(place, value.Text, Hue.OfVersion(value.Color), value.IsStale, ink);
             if (value.IsCrossedOut)
                 _canvas.Line(middle with { X = place.Left + 6 }, middle with { X = place.Right - 6 }, ink);
         }

@@ -1,4 +1,6 @@
 using Fundamentals.Charts.Diagrams;
+using Fundamentals.Simulator;
+using Fundamentals.Tracing;
 
 namespace Fundamentals.Charts;
 
@@ -25,14 +27,20 @@ public static class CausalityDiagram
     /// <param name="title">What the diagram shows.</param>
     /// <param name="events">One to ten events, in the order in which they happened.</param>
     /// <exception cref="ArgumentException">The title is empty, the count is wrong, or a receive precedes its send.</exception>
-    public static Diagram Of(string title, IReadOnlyList<CausalEvent> events)
+    public static Diagram Of(string title, IReadOnlyList<CausalEvent> events) => Of(title, events, trace: null);
+
+    /// <summary>Does the same for the events of a run, and also draws its lost messages and names its faults.</summary>
+    /// <inheritdoc cref="Of(string, IReadOnlyList{CausalEvent})"/>
+    public static Diagram Of(string title, IReadOnlyList<CausalEvent> events, Trace? trace)
     {
         Check(title, events);
         var sends = Enumerable.Range(0, events.Count).Where(i => events[i].SentAt is null).ToList();
         var drawing = new Layout(events, title, events.Any(happened => happened.Holds.Length > 0)
-            ? "Each box shows an event, its stamp and what the node then holds. Each arrow is a message."
-            : "Each box is an event, and each arrow is a message from one event to another.");
-        return drawing.Finish(i => events[i].Stamp, HueOf, (_, receive) => (HueOf(receive).Line, 1.8));
+            ? "Each box shows an event, its stamp and what the node then holds." : "");
+        foreach (var lost in trace is null ? [] : Flights.Of(trace).Where(flight => flight.Dropped is not null))
+            drawing.DrawLoss(lost);
+        var faults = trace is null ? null : Incident.Note(Incident.Of(trace));
+        return drawing.Finish(i => events[i].Stamp, HueOf, (_, receive) => (HueOf(receive).Line, 1.8), faults);
 
         Hue HueOf(int i) => Hue.OfVersion(sends.IndexOf(events[i].SentAt ?? i));
     }
@@ -41,7 +49,7 @@ public static class CausalityDiagram
     /// <param name="title">What the diagram shows.</param>
     /// <param name="events">One to ten events, in the order in which they happened.</param>
     /// <param name="selected">The index of that event.</param>
-    /// <exception cref="ArgumentException">As for <see cref="Of"/>, or there is no event at that index.</exception>
+    /// <exception cref="ArgumentException">As for <see cref="Of(string, IReadOnlyList{CausalEvent})"/>, or there is no event at that index.</exception>
     public static Diagram PastAndFuture(string title, IReadOnlyList<CausalEvent> events, int selected)
     {
         Check(title, events);
@@ -83,12 +91,11 @@ public static class CausalityDiagram
         private readonly Canvas _canvas = new(Canvas.UsualWidth);
         private readonly IReadOnlyList<CausalEvent> _events;
         private readonly List<string> _nodes;
-        private readonly string _title;
         private readonly double _top;
 
         public Layout(IReadOnlyList<CausalEvent> events, string title, string howToRead)
         {
-            (_events, _title, _nodes) = (events, title, [.. events.Select(happened => happened.Node).Distinct()]);
+            (_events, _nodes) = (events, [.. events.Select(happened => happened.Node).Distinct()]);
             _top = _canvas.Heading(title, howToRead) + 48;
         }
 
@@ -109,7 +116,21 @@ public static class CausalityDiagram
             }
         }
 
-        public Diagram Finish(Func<int, string> captionOf, Func<int, Hue?> hueOf, Func<int, int, (Ink, double)> penOf)
+        public void DrawLoss(Flight lost)
+        {
+            var send = _events.ToList().FindLastIndex(one => one.Node == lost.Message.From && one.At == lost.Sent.At);
+            if (send < 0)
+                return;
+            var rows = _nodes.IndexOf(lost.Message.To) is >= 0 and var row ? row - RowOf(send) : 2;
+            var from = new Spot(X(send), Y(RowOf(send)) + (Math.Sign(rows) * BoxHeight / 2));
+            var to = new Spot(from.X + 14, from.Y + (Math.Sign(rows) * (Math.Abs(rows) > 1 ? 40 : 22)));
+            _canvas.Line(from, to, Hue.Fault.Line, 1.8);
+            _canvas.Cross(to, 5, Hue.Fault.Line, 2.5);
+            _canvas.Text(to with { X = to.X + 10 }, $"never reaches {Words.Name(lost.Message.To)}", Font.Value, Hue.Fault.Line);
+        }
+
+        public Diagram Finish(
+            Func<int, string> captionOf, Func<int, Hue?> hueOf, Func<int, int, (Ink, double)> penOf, string? faults = null)
         {
             foreach (var (row, node) in _nodes.Index())
             {
@@ -132,7 +153,8 @@ public static class CausalityDiagram
             var sentences = _events.Select((happened, i) =>
                 $"{Words.Name(happened.Node)} at {Words.Time(happened.At)}, {Words.Name(happened.Name)}: {Words.Text(captionOf(i))}"
                     .TrimEnd(':', ' ') + (happened.Holds.Length > 0 ? $"; {Words.Text(happened.Holds)}." : "."));
-            return _canvas.ToDiagram(axis + 20, string.Join('\n', sentences.Prepend($"{Font.Clean(_title, 200).TrimEnd('.')}.")));
+            var bottom = faults is null ? axis + 20 : _canvas.Note(axis + 22, faults, isHarm: true);
+            return _canvas.ToDiagram(bottom, [.. sentences, faults]);
         }
 
         private int RowOf(int i) => _nodes.IndexOf(_events[i].Node);

@@ -55,6 +55,9 @@ public sealed record CaseValue(string Text, int Color = CaseValue.Gray)
     /// <summary>Gets a value indicating whether a line goes through the text. Default: false.</summary>
     public bool IsCrossedOut { get; init; }
 
+    /// <summary>Gets a value indicating whether it's striped, as out of date. Default: false.</summary>
+    public bool IsStale { get; init; }
+
     /// <summary>Returns the value as the diagram's text alternative gives it.</summary>
-    public override string ToString() => IsCrossedOut ? $"“{Text}” (crossed out)" : $"“{Text}”";
+    public override string ToString() => $"“{Text}”{(IsCrossedOut ? " (crossed out)" : IsStale ? " (out of date)" : "")}";
 }

@@ -90,7 +90,6 @@ public static class HistoryDiagram
 
         private readonly Canvas _canvas = new(Canvas.UsualWidth);
         private readonly History _history;
-        private readonly string _title;
         private readonly string _initial;
         private readonly List<string> _clients;
         private readonly List<string> _values;
@@ -101,7 +100,7 @@ public static class HistoryDiagram
         public Rows(History history, string title, string initial, TimeSpan? until)
         {
             var operations = history.Operations;
-            (_history, _title, _initial, _clients) = (history, title, Words.Text(initial), [.. history.Processes]);
+            (_history, _initial, _clients) = (history, Words.Text(initial), [.. history.Processes]);
             _values = [.. operations.Select(ValueOf).Prepend(_initial).Distinct(StringComparer.Ordinal)];
             _times = [.. operations.Select(one => one.InvokedAt).Concat(operations.Select(EndOf)).Distinct().Order()];
             if (until is { } last)
@@ -183,21 +182,11 @@ public static class HistoryDiagram
 
         public Diagram Finish(int rowCount, List<NumberedSentence> sentences)
         {
-            var y = Y(rowCount - 1) + 34;
-            _canvas.Arrow(new(Left, y), new(Right, y), Ink.Faint, 1);
-            _canvas.Text(new(Canvas.Margin, y), "time in ms", Font.Small, Ink.Quiet);
-            if (!_isToScale)
-                _canvas.Text(new(Canvas.Margin, y + 16), Drawing.NotToScale, Font.Small, Ink.Quiet);
-            foreach (var time in _times)
-            {
-                _canvas.Line(new(X(time), y - 4), new(X(time), y + 4), Ink.Faint);
-                _canvas.CenteredText(new(X(time), y + 16), Words.Milliseconds(time), Font.Small, Ink.Quiet);
-            }
-
+            var y = Drawing.DrawAxis(_canvas, new(Left, Y(rowCount - 1) + 34), Right, _times, X);
             var calls = _history.Operations.Select(operation => $"{Words.Name(operation.Process)} {LabelOf(operation)}, "
                 + $"from {Words.Time(operation.InvokedAt)} to {Words.Time(EndOf(operation))}.");
-            var text = calls.Prepend($"{Font.Clean(_title, 200).TrimEnd('.')}.").Concat(sentences.Select(one => $"{one}"));
-            return _canvas.ToDiagram(NumberedSentence.Draw(_canvas, y + 20, sentences), string.Join('\n', text));
+            var text = calls.Concat(sentences.Select(one => $"{one}"));
+            return _canvas.ToDiagram(NumberedSentence.Draw(_canvas, y - 4, sentences), text);
         }
 
         private static TimeSpan EndOf(Operation operation) => operation.ReturnedAt ?? operation.InvokedAt;

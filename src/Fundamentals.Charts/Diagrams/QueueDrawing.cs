@@ -43,14 +43,13 @@ internal sealed class QueueDrawing(List<QueueFrame> frames, int workers)
         var every = (frames.Count + 5) / 6;
         string[] sentences =
         [
-            $"{Font.Clean(title, 200).TrimEnd('.')}.",
             .. shown.Select(fault => $"Fault: {Words.Text(fault.Name)}, from {QueueFrame.Seconds(Math.Max(0, fault.From))} "
                 + $"to {QueueFrame.Seconds(Math.Min(end, fault.To))}."),
             .. frames.Where((_, i) => (frames.Count - 1 - i) % every == 0).Select(frame => frame.Describe(workers) + Text(
                 $" Per second: offered load {frame.Offered:#,0.#}, throughput {frame.Throughput:#,0.#}, ")
                 + Text($"goodput {frame.Goodput:#,0.#}.")),
         ];
-        return _canvas.ToDiagram(top + PanelHeight - 10, string.Join('\n', sentences));
+        return _canvas.ToDiagram(top + PanelHeight - 10, sentences);
     }
 
     private static string Text(FormattableString text) => text.ToString(CultureInfo.InvariantCulture);

@@ -39,7 +39,7 @@ public static class QuorumDiagram
 
         var results = reads.Select(read =>
             $"A read of {Words.List([.. read.Select(i => Words.Name(replicas[i]))])} returns “{grid.ValueOf(read[0])}”.");
-        return canvas.ToDiagram(bottom, string.Join('\n', results.Prepend($"{title}.")));
+        return canvas.ToDiagram(bottom, results);
     }
 
     // Each group is in ascending order, so it has the write if its first replica does.
@@ -85,14 +85,8 @@ public static class QuorumDiagram
 
         private double LeftOf(double column) => Canvas.Margin + (column * _columnWidth);
 
-        private void Value(double left, double width, double y, string text, Hue hue, bool isStale)
-        {
-            var box = new Box(left, y - (ValueHeight / 2), width, ValueHeight);
-            canvas.Rectangle(box, hue.Fill, hue.Line);
-            if (isStale)
-                canvas.Stripes(box with { Top = box.Top + 2, Height = box.Height - 4 }, hue.Stripe);
-            Label(left, width, y, text, Font.Value);
-        }
+        private void Value(double left, double width, double y, string text, Hue hue, bool isStale) =>
+            canvas.Value(new(left, y - (ValueHeight / 2), width, ValueHeight), text, hue, isStale);
 
         private void Label(double left, double width, double y, string text, Font font) =>
             canvas.CenteredText(new(left + (width / 2), y), font.Fit(text, width - 8), font);

@@ -54,8 +54,7 @@ public static class RingDiagram
         var bottom = rings.Max(ring => ring.Draw(hasRowsBeside));
         for (var (i, width) = (0, canvas.Width / columns); columns > 1 && i < columns; i++)
             canvas.Panel(new((i * width) + 2, top + 6, width - 4, bottom - top + 4));
-        var sentences = rings.Select(ring => ring.Describe()).Prepend($"{Font.Clean(title, 200).TrimEnd('.')}.");
-        return canvas.ToDiagram(bottom, string.Join('\n', sentences));
+        return canvas.ToDiagram(bottom, rings.Select(ring => ring.Describe()));
     }
 
     // Places on the ring are measured in turns, clockwise from the top.
@@ -203,14 +202,12 @@ public static class RingDiagram
                 // A label that would cover another one slides clockwise.
                 var text = Font.Value.Fit(node, 56);
                 labelTurn = Math.Max(labelTurn, turn);
-                while (labels.Exists(other => Overlap(other, LabelBox(text, labelTurn))) && labelTurn < turn + 1)
+                while (labels.Exists(LabelBox(text, labelTurn).Meets) && labelTurn < turn + 1)
                     labelTurn += 0.002;
-                labels.Add(LabelBox(text, labelTurn));
-                canvas.Text(new(labels[^1].Left, labels[^1].Top + 7), text, Font.Value, isGone ? Hue.Fault.Line : null);
+                var box = LabelBox(text, labelTurn);
+                labels.Add(box with { Left = box.Left - 4, Width = box.Width + 8 });
+                canvas.Text(new(box.Left, box.Top + 7), text, Font.Value, isGone ? Hue.Fault.Line : null);
             }
-
-            static bool Overlap(Box a, Box b) =>
-                a.Left < b.Right + 4 && b.Left < a.Right + 4 && a.Top < b.Bottom && b.Top < a.Bottom;
         }
 
         private Box LabelBox(string text, double turn)

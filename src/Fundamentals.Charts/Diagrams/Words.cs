@@ -92,13 +92,14 @@ internal static class Words
         _ => "duplicates",
     };
 
-    /// <summary>Labels a fault that cuts only some links, by naming their ends.</summary>
-    public static string PartialLabel(Fault fault)
+    /// <summary>Labels a fault, and names its ends if it cuts only some links or only one direction.</summary>
+    public static string BarrierLabel(Fault fault, bool isPartial)
     {
         var (one, other) = (Text(string.Join(", ", fault.Nodes)), Text(string.Join(", ", fault.Others)));
         return fault.Kind switch
         {
-            FaultKind.PartitionOneWay => $"lost from {one} to {other}",
+            FaultKind.PartitionOneWay => $"drops {one} → {other}",
+            _ when !isPartial => Label(fault),
             FaultKind.Hold => $"held between {one} and {other}",
             _ => $"{one} cut off from {(other is "" ? "other nodes" : other)}",
         };

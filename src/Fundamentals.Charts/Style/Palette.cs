@@ -170,5 +170,6 @@ internal sealed record Hue(Ink Line, Ink Fill, Ink Stripe)
     public static readonly Hue[] Versions = [Amber, Blue, Green, Purple, Olive];
 
     /// <summary>Gets the hue of the nth value or term, counted from 0. Hues repeat after five.</summary>
-    public static Hue OfVersion(long number) => number < 0 ? Empty : Versions[number % Versions.Length];
+    public static Hue OfVersion(long number) =>
+        number == CaseValue.Red ? Fault : number < 0 ? Empty : Versions[number % Versions.Length];
 }

@@ -17,8 +17,7 @@ internal sealed class Invariants(Simulation simulation)
     {
         ({ } what, _) => $"Invariant broken: {what}.",
         (_, []) => $"In the end, {string.Join(", and ", _goals.Select(goal => goal.What))}.",
-        (_, [var only]) => $"Invariant holds: “{only.What}” didn't happen.",
-        _ => $"Invariants hold: neither {string.Join(" nor ", _harms.Select(harm => $"“{harm.What}”"))} happened.",
+        _ => _harms.Count + _goals.Count == 1 ? "Invariant holds." : "Invariants hold.",
     };
 
     public void AddGoal(string what, Func<bool> isTrue) => _goals.Add((what.TrimEnd('.'), isTrue));

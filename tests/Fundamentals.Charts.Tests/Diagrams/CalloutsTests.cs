@@ -39,7 +39,7 @@ public sealed class CalloutsTests
         conflict.AddClient("bob", bob => bob.Call("right", new Write("pears")));
         conflict.RunUntilIdle();
 
-        Assert.Single(Says(Lifelines.Of(behind, "Behind"), "verdict"));
+        Assert.Single(Says(Lifelines.Of(behind, "Behind"), "key"), text => text.Contains("but right holds", StringComparison.Ordinal));
         Assert.Empty(Says(Lifelines.Of(behind, "Behind"), "verdict", onlyHarm: true));
         Assert.Single(Says(Lifelines.Of(conflict.Trace, "Conflict"), "verdict", onlyHarm: true));
         Assert.Equal(

@@ -14,7 +14,7 @@ internal sealed class BarDrawing(BarLayout layout)
     private readonly Canvas _canvas = new(Canvas.UsualWidth);
     private double _rowHeight;
 
-    public Diagram Draw(string title, string altText)
+    public Diagram Draw(string title, IEnumerable<string> sentences)
     {
         var groups = GroupRows();
         var room = TargetHeight - (groups.Count * HeadingHeight) - (layout.Deadlines.Count * DeadlineHeight);
@@ -30,7 +30,7 @@ internal sealed class BarDrawing(BarLayout layout)
             _canvas.CenteredText(new(x, y + 15), text, Font.Small, Ink.Quiet);
         }
 
-        return _canvas.ToDiagram(y + 12, altText);
+        return _canvas.ToDiagram(y + 12, sentences);
     }
 
     private List<List<DurationBar>> GroupRows()

@@ -75,8 +75,7 @@ public static class DurationBars
                 throw new ArgumentException($"The bar '{bar.Name}' {problem}.", nameof(bars));
         }
 
-        var sentences = all.Select(Describe).Prepend($"{Font.Clean(title, 200).TrimEnd('.')}.");
-        return new BarDrawing(new BarLayout(all, until)).Draw(title, string.Join('\n', sentences));
+        return new BarDrawing(new BarLayout(all, until)).Draw(title, all.Select(Describe));
     }
 
     private static string? ProblemWith(DurationBar bar, List<DurationBar> all)

@@ -17,14 +17,15 @@ internal sealed class Drawing(Scene scene, Layout layout)
     {
         var verdict = Callouts.Verdict(scene);
         var top = _canvas.Heading(title, SceneText.HowToRead(scene, layout), verdict) + 12;
-        var (above, below) = (_rows.Top, _rows.Bottom);
+        var above = _rows.Top;
+        var below = scene.Faults.SelectMany(_rows.BoxesOf).Select(box => box.Bottom).Append(_rows.Bottom).Max();
         foreach (var caption in layout.Captions)
             (above, below) = (Math.Min(above, caption.Box.Top), Math.Max(below, caption.Box.Bottom));
         _rows.Origin = Math.Round(top - above);
         DrawShapes();
         foreach (var caption in layout.Captions)
             caption.Draw(_canvas, _rows.Origin);
-        var y = DrawAxis(Math.Round(_rows.Origin + below + 14));
+        var y = DrawAxis(_canvas, new(_axis.Left, Math.Round(_rows.Origin + below + 14)), _axis.Right, _axis.Ticks, _axis.X);
         _canvas.EndPicture(y + 2);
         AddSteps(top - 4, y - 30);
         y = DrawListed(y);
@@ -32,7 +33,7 @@ internal sealed class Drawing(Scene scene, Layout layout)
             y = _canvas.Note(y - 4, untold, isHarm: true) + 4;
         if (string.Join(' ', SceneText.Omissions(scene, layout.Misfits)) is [_, ..] omissions)
             y = _canvas.Note(y - 4, omissions);
-        return _canvas.ToDiagram(y - 10, SceneText.AltText(scene, title, layout.Callouts, verdict));
+        return _canvas.ToDiagram(y - 10, SceneText.AltText(scene, layout.Callouts, verdict));
     }
 
     private void DrawShapes()
@@ -68,17 +69,23 @@ internal sealed class Drawing(Scene scene, Layout layout)
 
     private void DrawFault(FaultSpan span)
     {
-        var isOutage = span.Fault.Kind is FaultKind.Crash or FaultKind.Pause;
+        var sides = Barriers.WithClients(span.Fault, scene.Trace);
         foreach (var box in _rows.BoxesOf(span))
         {
-            var y = box.Middle().Y;
-            if (Barriers.IsBetweenNodes(span.Fault))
-                _canvas.Barrier(box.Left, box.Right, y, _rows.IsPartial(span));
-            else if (_rows.IsBar(span))
-                _canvas.Rectangle(box, Hue.Fault.Fill, Hue.Fault.Line);
+            var isDownward = sides.Nodes.Contains(scene.Lines.FindLast(line =>
+                _rows.Y(line) < box.Top && sides.Nodes.Concat(sides.Others).Contains(line)));
+            if (_rows.IsBar(span))
+                _canvas.Rectangle(box, Hue.Fault.Fill, Hue.Fault.Line, isDashed: span.Fault.Kind is FaultKind.Pause);
             else
-                _canvas.Line(
-                    new(box.Left, y), new(box.Right, y), Hue.Fault.Line, isOutage ? 4 : 2, isDashed: !isOutage);
+                FaultMarks.Draw(_canvas, span.Fault, box, _rows.IsPartial(span), isDownward);
+
+            // A wall has a gap wherever a message that it doesn't stop passes through.
+            var drawn = scene.Hops.Where(hop => !hop.IsRoutine).Concat(_rows.Routine).Select(_rows.PathOf);
+            foreach (var leg in drawn.Where(leg => Barriers.IsBetweenNodes(span.Fault) && leg.Crosses(box)))
+            {
+                if (leg.Inside(box with { Left = 0, Width = _axis.Right }) is ( > 0 and var enters, < 1 and var leaves))
+                    _canvas.Rectangle(Geometry.Around(leg.From.Toward(leg.To, (enters + leaves) / 2), 24, 18), Ink.Paper);
+            }
         }
     }
 
@@ -103,6 +110,7 @@ internal sealed class Drawing(Scene scene, Layout layout)
     private void DrawHop(Hop hop, Ink ink, double thickness)
     {
         var (from, to) = _rows.PathOf(hop);
+        Array.ForEach(_rows.WaitOf(hop), leg => _canvas.Line(leg.From, leg.To, ink, thickness));
         if (!scene.Ends(hop))
         {
             _canvas.Line(from, to, ink, thickness, isDashed: true);
@@ -126,22 +134,23 @@ internal sealed class Drawing(Scene scene, Layout layout)
         }
     }
 
-    private double DrawAxis(double y)
+    /// <summary>Draws a time axis, which says so if its ticks aren't spaced to scale, and returns the y below it.</summary>
+    public static double DrawAxis(Canvas canvas, Spot left, double right, IReadOnlyList<TimeSpan> ticks, Func<TimeSpan, double> xOf)
     {
-        _canvas.Arrow(new(_axis.Left, y), new(_axis.Right, y), Ink.Faint, 1);
-        var isShort = scene.To.TotalSeconds < 10;
-        _canvas.Text(new(Canvas.Margin, y), isShort ? "time in ms" : "time", Font.Small, Ink.Quiet);
-        if (!_axis.IsToScale)
-            _canvas.Text(new(Canvas.Margin, y + 16), NotToScale, Font.Small, Ink.Quiet);
-        var (free, previous) = (_axis.Left - 4, "");
-        foreach (var time in _axis.Ticks)
+        var (y, first, last, isShort) = (left.Y, ticks[0], ticks[^1], ticks[^1].TotalSeconds < 10);
+        canvas.Arrow(left, new(right, y), Ink.Faint, 1);
+        canvas.Text(new(Canvas.Margin, y), isShort ? "time in ms" : "time", Font.Small, Ink.Quiet);
+        if (ticks.Any(time => Math.Abs(xOf(time) - double.Lerp(xOf(first), xOf(last), (time - first) / (last - first))) > 2))
+            canvas.Text(new(Canvas.Margin, y + 16), NotToScale, Font.Small, Ink.Quiet);
+        var (free, previous) = (left.X - 4, "");
+        foreach (var time in ticks)
         {
-            var (x, text) = (_axis.X(time), isShort ? Words.Milliseconds(time) : Words.Time(time));
+            var (x, text) = (xOf(time), isShort ? Words.Milliseconds(time) : Words.Time(time));
             var half = Font.Small.WidthOf(text) / 2;
-            if (x - half < free || x + half > _axis.Right || text == previous)
+            if (x - half < free || x + half > right || text == previous)
                 continue;
-            _canvas.Line(new(x, y - 4), new(x, y + 4), Ink.Faint);
-            _canvas.CenteredText(new(x, y + 16), text, Font.Small, Ink.Quiet);
+            canvas.Line(new(x, y - 4), new(x, y + 4), Ink.Faint);
+            canvas.CenteredText(new(x, y + 16), text, Font.Small, Ink.Quiet);
             (free, previous) = (x + half + 8, text);
         }
 

@@ -27,7 +27,9 @@ internal sealed class Effects
             _hasEffect[happened.Cause] = true;
             _leadsToNews[happened.Cause] |= isResponse
                 || (_leadsToNews[id] && happened.Kind is TraceKind.Send or TraceKind.Deliver);
-            if (happened.Message is { Body: Refusal { HadNoEffect: true }, Request: > 0 } refusal)
+            if (happened.Message is { Body: Refusal { HadNoEffect: true }, Request: > 0 } refusal
+                && happened is { Kind: TraceKind.Send, Cause: > 0 }
+                && _events[(int)happened.Cause - 1].Message?.From == refusal.To)
                 _refused.Add(refusal.Request);
         }
     }
@@ -46,6 +48,7 @@ internal sealed class Effects
     /// <summary>Says whether the caller waited in vain for a message's call, instead of going on without it.</summary>
     public bool IsAwaited(Message message) => (_awaited ??= FindAwaited()).Contains(message.Request);
 
+    /// <summary>Says whether a request is refused on arrival, rather than after the node has tried.</summary>
     public bool IsRefused(Message request) => request.Body is not Refusal && _refused.Contains(request.Request);
 
     // A client that acts on one response didn't need its other calls. A node's calls share an ID if sent together.

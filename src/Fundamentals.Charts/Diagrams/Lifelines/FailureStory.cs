@@ -120,35 +120,17 @@ internal sealed class FailureStory
     {
         foreach (var happened in _whole.Events)
         {
-            if (happened.Detail is FaultChange { Begins: true, Fault: var fault })
-                _sentences[happened.Id] = Describe(fault, happened);
+            if (happened.Detail is FaultChange { Begins: true })
+                _sentences[happened.Id] = $"Fault: {Incident.Describe(happened, _whole)}";
         }
 
         foreach (var (sent, fault) in _whole.Strikes)
         {
             var copy = _flights.Last(flight => flight.Message.Id == sent.Message!.Id);
-            var name = Words.Body(sent.Message!);
             if (fault.Kind is FaultKind.Duplicate)
                 _decisive.Add(copy.Sent.Id);
-            _sentences[copy.Sent.Id] = fault.Kind switch
-            {
-                FaultKind.Loss => $"Fault: “{name}” is lost.",
-                FaultKind.Delay => $"Fault: “{name}” arrives {Code.Words(fault.Delay)} late.",
-                FaultKind.Duplicate => $"Fault: the network delivers “{name}” again.",
-                _ => $"“{name}” is never sent.",
-            };
+            _sentences[copy.Sent.Id] = $"Fault: “{Words.Body(sent.Message!)}” {Incident.FateOf(copy, _whole)}.";
         }
-    }
-
-    private string Describe(Fault fault, TraceEvent begin)
-    {
-        var number = ((FaultChange)begin.Detail!).Number;
-        var end = _whole.Events.FirstOrDefault(each =>
-            each.Detail is FaultChange { Begins: false } change && change.Number == number);
-        var length = end.Id > 0 ? $" for {Code.Words(end.At - begin.At)}" : "";
-        var text = $"Fault: {Words.Sentence(fault).TrimEnd('.')}{length}";
-        var isWiped = fault.LoseMemory || _whole.Forgetful.Contains(fault.Nodes[0]);
-        return fault.Kind is FaultKind.Crash && isWiped ? $"{text}, and loses its memory and work in progress." : $"{text}.";
     }
 
     private void ExplainTimeouts(TimeSpan end)

@@ -7,9 +7,22 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>An author's sentence about an event, and whether the event is harm.</summary>
 internal sealed record Explanation(string Text, bool IsHarm)
 {
-    public static Explanation? OfInvariants(Trace trace) => trace.Whole.Invariants is { } invariants
-        ? new(Font.Clean(invariants.Verdict, 300), IsHarm: invariants.Violation is not null)
-        : null;
+    /// <summary>Gives the invariants' verdict. Silence breaks none, so a pass names the clients that got no response.</summary>
+    public static Explanation? OfInvariants(Trace trace)
+    {
+        if (trace.Whole is not { Invariants: { } invariants, Events: var events })
+            return null;
+        var (verdict, isBroken) = (Font.Clean(invariants.Verdict, 300), invariants.Violation is not null);
+        var unanswered = events.Where(happened => !isBroken && happened.Message?.Request > 0)
+            .Where(happened => !trace.Nodes.Contains(happened.Node)).GroupBy(happened => happened.Node)
+            .Where(calls => calls.LastOrDefault(EndsAWait) is not { Kind: TraceKind.Deliver })
+            .Select(calls => Words.Name(calls.Key)).ToList();
+        var but = $", but {Words.List(unanswered)} {(unanswered is [_] ? "is" : "are")} left without an answer.";
+        return new(unanswered is [] ? verdict : verdict.TrimEnd('.') + but, isBroken);
+
+        bool EndsAWait(TraceEvent happened) => happened.Kind is TraceKind.Deliver
+            || (happened.Kind is TraceKind.Timeout && events.ElementAtOrDefault((int)happened.Id).Cause == happened.Id);
+    }
 }
 
 /// <summary>One message in a lifelines diagram, and what it did.</summary>
@@ -70,7 +83,7 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     public string Fate => IsLate ? " (too late)" : IsLost ? " (lost)" : Flight.IsCopy ? " (duplicate)" : "";
 
     public bool IsDecisive => IsEmphasized ?? (!IsRoutine
-        && (Change is not null || (IsLost && !IsSpare) || IsStaleResponse || HasNoEffect || Refusal is not null));
+        && (Change is not null || IsHarm || (IsLost && !IsSpare) || IsStaleResponse || HasNoEffect || Refusal is not null));
 
     public Hue Hue => Why is { IsHarm: true } ? Hue.Fault
         : Change?.After.Hue is { } hue && hue != Hue.Empty ? hue : Carries?.Hue ?? Hue.Neutral;

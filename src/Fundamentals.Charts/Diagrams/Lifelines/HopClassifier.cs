@@ -55,7 +55,8 @@ internal sealed class HopClassifier(
         var refusal = flight.Arrived ? RefusalOf(flight) : null;
         var isRoutine = refusal is null && isEmphasized != true
             && (options.Routine?.Invoke(message) ?? (IsBackground(flight, carries) && change is null && !isStale));
-        if (why is { IsHarm: true } && change is var (_, after))
+        var breaks = !options.IsChosen && flight.End?.Id is { } id && id == trace.Whole.Invariants?.Violation?.Step;
+        if ((breaks || why is { IsHarm: true }) && change is var (_, after))
             after.Hue = Hue.Fault;
         return new Hop(flight, change)
         {
@@ -73,8 +74,8 @@ internal sealed class HopClassifier(
 
             // A client that asks several replicas at once expects some of them to be behind, and a run's
             // invariants know best what is harm.
-            IsHarm = why?.IsHarm ?? (isStale && !_parallelRequests.Contains(request!)
-                && trace.Whole.Invariants is not { Violation: null }),
+            IsHarm = why?.IsHarm ?? (breaks || (isStale && !_parallelRequests.Contains(request!)
+                && trace.Whole.Invariants is not { Violation: null })),
         };
     }
 

@@ -60,17 +60,21 @@ internal sealed class Layout
         || _scene.Options.Labeled?.Invoke(hop.Message) == true
         || Callouts.Exists(callout => ReferenceEquals(callout.Subject, hop));
 
-    public Ink InkOf(Hop hop) =>
-        hop.IsHarm ? Hue.Fault.Line : hop.Hue == Hue.Neutral && !IsBold(hop) ? Ink.Quiet : hop.Hue.Line;
+    public Ink InkOf(Hop hop) => hop.IsHarm ? Hue.Fault.Line
+        : hop.Hue != Hue.Neutral && !IsHandover(hop) ? hop.Hue.Line : IsBold(hop) ? Ink.Text : Ink.Quiet;
 
     public Caption? LabelOf(object subject) => Captions.Find(caption => ReferenceEquals(caption.Subject, subject));
 
     private PlaceSearch NewSearch(double reach) => new(_space, _routine, Rows, reach);
 
+    // A release that passes a lock on to another client isn't in that client's color.
+    private bool IsHandover(Hop hop) => !_scene.Trace.Nodes.Contains(hop.Message.From) && _hops.Exists(next =>
+        next.Flight.Sent.Cause == hop.Flight.End?.Id && !next.IsBetweenNodes && next.Message.To != hop.Message.From);
+
     private void TakeArrow(Hop hop)
     {
         var arrow = Rows.PathOf(hop);
-        _space.Take(arrow);
+        Array.ForEach([.. Rows.WaitOf(hop), arrow], _space.Take);
         if (hop.IsLost || hop.Refusal is not null)
             _space.Take(Geometry.Around(arrow.To, hop.IsLost ? 14 : 22, hop.IsLost ? 14 : 8));
     }
@@ -150,9 +154,7 @@ internal sealed class Layout
     private void LabelFault(FaultSpan span)
     {
         // A barrier runs across every arrow, so it has to say if it only stops some of them.
-        var isBarrier = Barriers.IsBetweenNodes(span.Fault);
-        var isPartial = isBarrier && Rows.IsPartial(span);
-        var text = isPartial ? Words.PartialLabel(span.Fault) : Words.Label(span.Fault);
+        var text = Words.BarrierLabel(span.Fault, Barriers.IsBetweenNodes(span.Fault) && Rows.IsPartial(span));
         if (span.End <= _scene.To && Incident.KeepsMemory(_scene.BeginOf(span), _scene.Trace.Whole) is { } isKept)
             text += isKept ? ", memory kept" : ", memory lost";
         var label = new Caption(span, [text], Font.Value, Hue.Fault.Line) { Ground = Hue.Fault.Fill };

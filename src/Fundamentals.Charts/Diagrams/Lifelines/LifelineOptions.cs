@@ -44,7 +44,7 @@ public sealed record LifelineOptions
     /// <summary>
     /// Gets how many sentences the picture shows at most, from 0. The others remain in its steps and text alternative.
     /// Default: null, for three generated sentences, or up to eight of those that you choose. Up to three sit beside
-    /// their events, and any more are listed under the picture.
+    /// their events, and any more are listed under the picture. Above 0, a restart or a struck message may add one.
     /// </summary>
     public int? MaxSentences { get; init; }
 
@@ -69,8 +69,8 @@ public sealed record LifelineOptions
     public Func<Message, bool>? Routine { get; init; }
 
     /// <summary>
-    /// Gets a value's color: 0 is amber, 1 blue, 2 green, 3 purple and 4 olive. Use it to keep a color's meaning from
-    /// one diagram to the next. Default: values get those colors in the order in which they appear.
+    /// Gets a value's color: 0 is amber, 1 blue, 2 green, 3 purple, 4 olive, and <see cref="CaseValue.Red"/> marks
+    /// a harmful value. Default: values get the first five in the order in which they appear.
     /// </summary>
     public Func<string, int>? ColorOf { get; init; }
 

@@ -110,7 +110,7 @@ internal sealed class Rows
             y += _bars.Exists(bar => bar.Line == span.Fault.Nodes[0]) ? PeriodHeight / 2 : 0;
             yield return IsBar(span)
                 ? new(left, y - (PeriodHeight / 2), width, PeriodHeight)
-                : new(left, y - 1, width, 4);
+                : new(left, y + 1, width, 9);
         }
 
         foreach (var row in _barriers[span])
@@ -126,7 +126,7 @@ internal sealed class Rows
             && _barriers[span].Exists(row =>
                 _scene.Lines.IndexOf(hop.Message.From) < row != _scene.Lines.IndexOf(hop.Message.To) < row));
 
-    // A message that doesn't arrive stops at the partition that dropped it, or else just short of its receiver.
+    /// <summary>Gets an arrow's last leg. One that doesn't arrive stops at a barrier, or just short of its receiver.</summary>
     public Leg PathOf(Hop hop)
     {
         var direction = Math.Sign(Y(hop.Message.To) - Y(hop.Message.From));
@@ -136,19 +136,37 @@ internal sealed class Rows
         if (hop.Flight.IsCopy && _scene.Hops.Exists(other =>
             !other.Flight.IsCopy && other.Message.Id == hop.Message.Id && to.X - Axis.X(other.Ended) < CopyOffset))
             to = to with { X = to.X + CopyOffset };
+        var wall = WallOf(hop);
         if (_scene.Ends(hop) && (!hop.IsLost || hop.IsLate))
-            return new(from, hop.Refusal is null ? to : to with { Y = to.Y - (direction * 5) });
-        var y = to.Y - (direction * 14);
-        foreach (var span in _scene.Faults.Where(span => hop.Flight.Dropped?.Reason is DropReason.Cut
-            && span.From <= hop.Ended && hop.Sent <= span.To
-            && Barriers.Separates(Barriers.WithClients(span.Fault, _scene.Trace), hop.Message)))
         {
-            foreach (var barrier in BoxesOf(span))
-                y = (barrier.Middle().Y - from.Y) * (y - barrier.Middle().Y) > 0 ? barrier.Middle().Y : y;
+            from = wall is { } hold ? new(Math.Max(from.X, to.X - 12), hold.Middle().Y) : from;
+            return new(from, hop.Refusal is null ? to : to with { Y = to.Y - (direction * 5) });
         }
 
-        return new(from, new(Math.Min(Math.Max(to.X, from.X + 24), Axis.Right - 8), y));
+        var x = Math.Min(Math.Max(to.X, from.X + 24), Axis.Right - 8);
+        return new(from, new(x, wall?.Middle().Y ?? to.Y - (direction * 14)));
     }
+
+    /// <summary>Gets the legs by which a held message reaches the hold and waits in it.</summary>
+    public Leg[] WaitOf(Hop hop)
+    {
+        if (!_scene.Ends(hop) || (hop.IsLost && !hop.IsLate) || WallOf(hop) is not { } hold)
+            return [];
+        var exit = PathOf(hop).From;
+        var from = Edge(hop.Message.From, hop.Sent, Math.Sign(exit.Y - Y(hop.Message.From)));
+        var entry = exit with { X = Math.Min(exit.X, Math.Max(hold.Left, from.X + 24)) };
+        return [new(from, entry), new(entry, exit)];
+    }
+
+    // The first barrier on its way, of the partition that dropped it or the hold that kept it waiting.
+    private Box? WallOf(Hop hop) => _scene.Faults.Count == 0 ? null : _scene.Faults
+        .Where(span => hop.Sent <= span.To && (span.Fault.Kind is FaultKind.Hold
+            ? span.End == hop.Ended || (!_scene.Ends(hop) && span.To >= _scene.To)
+            : hop.Flight.Dropped?.Reason is DropReason.Cut && span.From <= hop.Ended))
+        .Where(span => Barriers.IsBetweenNodes(span.Fault)
+            && Barriers.Separates(Barriers.WithClients(span.Fault, _scene.Trace), hop.Message))
+        .SelectMany(BoxesOf).Where(wall => (wall.Top - Y(hop.Message.From)) * (Y(hop.Message.To) - wall.Top) > 0)
+        .OrderBy(wall => Math.Abs(wall.Top - Y(hop.Message.From))).Cast<Box?>().FirstOrDefault();
 
     /// <summary>Gets the top (-1) or bottom (1) of what is on a line at a time.</summary>
     public Spot Edge(string line, TimeSpan at, int side)

@@ -10,14 +10,13 @@ internal static class SceneText
     private const int MaxListedLabels = 8;
     private const string ChooseAPart = "Choose a shorter part with trace.Between(from, to).";
 
-    public static string HowToRead(Scene scene, Layout layout) =>
-        (scene.Lines.Exists(scene.Holdings.Has) ? "Each bar shows what a node holds." : "Each arrow is a message.")
-        + (scene.Lines.SelectMany(scene.Bars)
+    public static string HowToRead(Scene scene, Layout layout) => (
+        (scene.Lines.SelectMany(scene.Bars)
             .Any(held => held.Stale.Exists(stale => stale.From <= scene.To && stale.To > scene.From))
             && !layout.Captions.Exists(caption => caption.Lines is [OutOfDate]) ? " Stripes mean out of date." : "")
-        + (scene.Hops.Exists(hop => hop.IsRoutine && !hop.IsNoise) ? " Faint arrows are routine." : "")
         + (scene.Hops.Exists(hop => hop.IsNoise) ? " Messages without news are left out." : "")
-        + (scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop)) ? " A line without a head is in flight." : "");
+        + (scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop)) ? " A line without a head is in flight." : "")
+    ).TrimStart();
 
     /// <summary>Tells what a search's picture would have marked before its start, because it may be the only fault.</summary>
     public static IEnumerable<string> Earlier(Scene scene) =>
@@ -60,7 +59,7 @@ internal static class SceneText
             yield return $"The run continues after {Words.Time(scene.To)}. {ChooseAPart}";
     }
 
-    public static string AltText(Scene scene, string title, List<Callout> callouts, Explanation? verdict)
+    public static string?[] AltText(Scene scene, List<Callout> callouts, Explanation? verdict)
     {
         var hops = scene.Hops.Where(hop => !hop.IsRoutine).Select(hop =>
             $"{Words.Time(hop.Sent)} {Words.Name(hop.Message.From)} → {Words.Name(hop.Message.To)}: {hop.Label}"
@@ -70,9 +69,8 @@ internal static class SceneText
         var periods = scene.Periods.Select(period =>
             $"{Words.Name(period.Line)} from {Words.Time(period.From)} to {Words.Time(period.To)}: "
             + Words.Text(period.Label));
-        string?[] sentences =
+        return
         [
-            $"{Font.Clean(title, 200).TrimEnd('.')}.",
             $"Lifelines of {Numbers.List(scene.Lines.ConvertAll(Words.Name))}.",
             .. Earlier(scene),
             .. callouts.Select(callout => callout.Number > 0 ? $"({callout.Number}) {callout.Text}" : callout.Text),
@@ -86,7 +84,6 @@ internal static class SceneText
             Listed("Messages", hops),
             .. Omissions(scene, []),
         ];
-        return string.Join('\n', sentences.OfType<string>());
 
         string Describe(Holding held) => $"{held.Label} from {Words.Time(held.From)}"
             + string.Concat(held.Stale.Where(stale => stale.From <= scene.To).Select(stale =>

@@ -36,22 +36,18 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
     public static string Describe(TraceEvent begin, Trace whole)
     {
         var fault = ((FaultChange)begin.Detail!).Fault;
-        var text = Words.Sentence(fault).TrimEnd('.');
-        if (fault.Kind is FaultKind.Crash && EndOf(begin, whole) is { Id: > 0 } end)
-        {
-            var memory = KeepsMemory(begin, whole) switch
-            {
-                true => "with its memory intact, as if it were on disk",
-                false => "with its memory lost",
-                null => "from what it had stored",
-            };
-            return $"{text}, and restarts {(end.At > begin.At ? $"{Words.Time(end.At - begin.At)} later " : "")}{memory}.";
-        }
-
+        var end = EndOf(begin, whole);
         var exempt = whole.Events.Where(happened => fault.Kind is FaultKind.Isolate && happened.Kind is TraceKind.Deliver
-                && happened.Id > begin.Id && happened.Node == fault.Nodes[0])
+                && happened.Id > begin.Id && !(end.Id > 0 && happened.Id > end.Id) && happened.Node == fault.Nodes[0])
             .Select(happened => happened.Message!.From).Except(whole.Nodes).Except(whole.Homes.Keys).ToList();
-        return exempt is [] ? $"{text}." : $"{text}, but not from {Words.List(exempt.ConvertAll(Words.Name))}.";
+        var length = end.At > begin.At ? $" for {Code.Words(end.At - begin.At)}" : "";
+        return Words.Sentence(fault).TrimEnd('.') + length + KeepsMemory(begin, whole) switch
+        {
+            true => ", and restarts with its memory intact, as if it were on disk.",
+            false => ", and loses its memory and work in progress.",
+            _ when fault.Kind is FaultKind.Crash && end.Id > 0 => ", and restarts.",
+            _ => exempt is [] ? "." : $", but not from {Words.List(exempt.ConvertAll(Words.Name))}.",
+        };
     }
 
     /// <summary>Says whether a crashed node restarts as it was. It's null if it stays down or drops a part by itself.</summary>
@@ -94,7 +90,7 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
             return [];
         var flights = Flights.Of(whole);
         var counts = flights.CountBy(flight => TypeOf(flight.Message)).ToDictionary();
-        var told = quoted.Where(IsLoss).Select(drop => TypeOf(drop.Message!)).ToHashSet();
+        var told = quoted.Where(drop => IsLoss(drop)).Select(drop => TypeOf(drop.Message!)).ToHashSet();
         return flights.Where(flight => !(IsLoss(flight.End) && told.Contains(TypeOf(flight.Message))))
             .GroupBy(flight => FateOf(flight, whole)).Where(same => same.Key is not null)
             .SelectMany(same => same.GroupBy(flight => TypeOf(flight.Message)).OrderBy(alike => counts[alike.Key])
@@ -109,18 +105,17 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
             + (more > 0 ? $", like {Numbers.Of(more, "other")} of its kind." : "."),
         flight);
 
-    private static string? FateOf(Flight flight, Trace whole) =>
+    /// <summary>Says what a fault did to a message, or returns null if none struck it.</summary>
+    public static string? FateOf(Flight flight, Trace whole) =>
         (flight, whole.Strikes.Find(strike => strike.Sent.Id == flight.Sent.Id).Fault) switch
         {
             (_, { Kind: FaultKind.Crash }) => "is never sent",
-            (_, { Kind: FaultKind.Delay } delay) => $"arrives {Words.Time(delay.Delay)} late",
-            ({ IsCopy: true, ReachedReceiver: true }, _) => "arrives twice",
+            (_, { Kind: FaultKind.Delay } delay) => $"arrives {Code.Words(delay.Delay)} late",
+            ({ IsCopy: true }, _) => flight.ReachedReceiver ? "arrives twice" : "is duplicated",
             ({ IsDamaged: true }, _) => "is altered on its way",
             _ => IsLoss(flight.End) ? "is lost" : null,
         };
 
-    private static bool IsLoss(TraceEvent happened) =>
-        happened.Detail is Dropped { Reason: DropReason.Lost or DropReason.Rule or DropReason.QueueFull };
-
-    private static bool IsLoss(TraceEvent? end) => end is { } known && IsLoss(known);
+    private static bool IsLoss(TraceEvent? happened) =>
+        happened?.Detail is Dropped { Reason: DropReason.Lost or DropReason.Rule or DropReason.QueueFull };
 }

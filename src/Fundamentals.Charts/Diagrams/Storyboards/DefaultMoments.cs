@@ -23,7 +23,7 @@ internal static class DefaultMoments
             .Select(note => Moment(note.At, $"{note.Node} decides"));
         var violation = trace.Whole.Invariants?.Violation;
         var broken = violation is null ? default(TimeSpan?) : violation.At < end ? violation.At : end;
-        List<CaptionedMoment> harm = broken is { } at ? [Moment(at, "The invariant is broken")] : [];
+        List<CaptionedMoment> harm = broken is { } at ? [Moment(at, $"Now {violation!.What}")] : [];
 
         // Several events of one instant share a panel, under the heading that comes first here.
         List<CaptionedMoment> headings =

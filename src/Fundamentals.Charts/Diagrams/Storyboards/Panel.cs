@@ -10,9 +10,9 @@ namespace Fundamentals.Charts.Diagrams;
 /// <param name="Faults">The faults in effect.</param>
 internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, NodeState State)> Nodes, List<Fault> Faults)
 {
-    public const int ShownEntries = 3;
-
     private const int MaxSentences = 5;
+
+    public int ShownEntries { get; init; } = 3;
 
     public bool HasLogs => Nodes.Exists(node => node.State.Log.Count > 0);
 
@@ -69,9 +69,13 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
     public string ChangesSince(Panel? earlier)
     {
         var before = earlier?.Faults ?? [];
+        var changes = Nodes.Index()
+            .SelectMany(row => Changes(earlier?.Nodes[row.Index].State, row.Item.State), (row, text) => (row.Item.Name, text))
+            .GroupBy(change => change.text, change => Words.Name(change.Name));
         var sentences = before.Except(Faults).Select(Ended)
             .Concat(Reasons ?? Faults.Except(before).Select(Begun))
-            .Concat(Nodes.SelectMany((node, row) => Changes(Words.Name(node.Name), earlier?.Nodes[row].State, node.State)))
+            .Concat(changes.Select(same => $"{same.First()} {same.Key}"
+                + (same.Skip(1).Any() ? $" The same goes for {Words.List([.. same.Skip(1)])}." : "")))
             .ToList();
         var more = sentences.Count > MaxSentences ? $" ({Numbers.Of(sentences.Count - MaxSentences, "more change")})" : "";
         return string.Join(' ', sentences.Take(MaxSentences)) + more;
@@ -89,33 +93,29 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
         _ => $"A fault has ended: {Words.Label(fault)}.",
     };
 
-    private static IEnumerable<string> Changes(string name, NodeState? before, NodeState now)
+    private static IEnumerable<string> Changes(NodeState? before, NodeState now)
     {
         var leads = now.Role == "leader";
         if (before?.Log.FirstOrDefault(old => now.Log.Any(entry => entry.Index == old.Index && entry.Term != old.Term))
             is { } lost)
-        {
-            yield return $"{name} has overwritten {(lost.IsCommitted ? "committed " : "")}entry {lost.Index}, "
-                + $"so its “{Words.Text(lost.Command)}” is gone.";
-        }
-
+            yield return $"has overwritten {Kind(lost)} {lost.Index}, so its “{Words.Text(lost.Command)}” is gone.";
         if (before is not null && leads && (before.Role, before.Term) != (now.Role, now.Term))
-            yield return $"{name} has become the leader{(now.Term is { } term ? $" of term {term}" : "")}.";
+            yield return $"has become the leader{(now.Term is { } term ? $" of term {term}" : "")}.";
         if (before?.Role == "leader" && !leads)
-            yield return $"{name} is no longer a leader.";
+            yield return "is no longer a leader.";
         else if (before is not null && !leads && now.Role is { } role && role != before.Role && now.Term is null)
-            yield return $"{name} has become {Words.Name(role)}.";
+            yield return $"has become {Words.Name(role)}.";
         if (before is not null && before.Value != now.Value)
-        {
-            yield return $"{name} now holds {(now.Value is null ? "nothing" : $"“{Words.Text(now.Value, before.Value)}”")}"
-                + (before.Value is null ? "." : $" instead of “{Words.Text(before.Value, now.Value)}”.");
-        }
-
+            yield return $"now holds {Quote(now, before)}{(before.Value is null ? "" : $" instead of {Quote(before, now)}")}.";
         if (!leads || now.Log is not [.., var last] || before?.Log.Contains(last) == true)
             yield break;
         if (!last.IsCommitted)
-            yield return $"{name} has appended “{Words.Text(last.Command)}” but hasn't committed it.";
+            yield return $"has appended “{Words.Text(last.Command)}” but hasn't committed it.";
         else if (before is not null)
-            yield return $"{name} has committed “{Words.Text(last.Command)}”.";
+            yield return $"has committed “{Words.Text(last.Command)}”.";
+
+        static string Kind(LogSlot entry) => entry.IsCommitted ? "committed entry" : "entry";
+        static string Quote(NodeState one, NodeState other) =>
+            one.Value is null ? "nothing" : $"“{Words.Text(one.Value, other.Value)}”";
     }
 }

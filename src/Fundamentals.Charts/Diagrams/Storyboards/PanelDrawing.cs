@@ -15,9 +15,10 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
     private const double RowsTop = 60;
     private const double CellHeight = 48;
     private const double BarrierHeight = 26;
-    private const int Columns = Panel.ShownEntries;
 
     private readonly List<string> _names = panels[0].Nodes.ConvertAll(node => node.Name);
+
+    private int Columns => panels[0].ShownEntries;
 
     private double CellsWidth => width - (2 * Inset) - NameWidth;
 
@@ -47,15 +48,14 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
         {
             var corner = new Spot(left, box.Top + RowTop(row));
             DrawName(corner, name, state, panel);
-            if (panel.Destroyed.Contains(name))
-                DrawValue(corner, state.Value, Hue.Fault);
-            else if (panel.HasLogs)
+            var cell = new Box(corner.X + NameWidth, corner.Y + 8, CellsWidth, CellHeight - 16);
+            var hue = panel.Destroyed.Contains(name) ? Hue.Fault : Hue.OfVersion(state.Value is null ? -1 : colorOf(state.Value));
+            if (panel.HasLogs && !panel.Destroyed.Contains(name))
                 DrawLog(corner, state, first);
             else
-                DrawValue(corner, ValueOf(state, panel), Hue.OfVersion(state.Value is null ? -1 : colorOf(state.Value)),
-                    panel.Stale.Contains(name));
+                canvas.Value(cell, ValueOf(state, panel) ?? "empty", hue, panel.Stale.Contains(name));
             if (BarrierAbove(panel, row) is { } fault)
-                DrawBarrier(corner with { Y = corner.Y - (BarrierHeight / 2) - 3 }, fault, box);
+                DrawBarrier(corner with { Y = corner.Y - (BarrierHeight / 2) - 3 }, fault, box, row);
         }
 
         canvas.Paragraph(new(left, box.Top + RowTop(_names.Count) + 4), width - (2 * Inset), caption, Font.Body);
@@ -77,12 +77,15 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
 
     private double CellLeft(double left, double column) => left + NameWidth + (column * CellsWidth / Columns);
 
-    private void DrawBarrier(Spot left, Fault fault, Box box)
+    private void DrawBarrier(Spot left, Fault fault, Box box, int row)
     {
         if (!Barriers.IsPartial(fault, _names))
         {
-            canvas.Barrier(left.X + Font.Value.WidthOf(Words.Label(fault)) + 8, left.X + width - (2 * Inset), left.Y);
-            canvas.Text(left, Words.Label(fault), Font.Value, Hue.Fault.Line);
+            var text = Font.Value.Fit(Words.BarrierLabel(fault, isPartial: false), width - 100);
+            var start = left.X + Font.Value.WidthOf(text) + 8;
+            var strip = new Box(start, left.Y - 8, box.Right - Inset - start, 16);
+            FaultMarks.Draw(canvas, fault, strip, isDownward: fault.Nodes.Contains(_names[row - 1]));
+            canvas.Text(left, text, Font.Value, Hue.Fault.Line);
             return;
         }
 
@@ -91,7 +94,7 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
         foreach (var y in RowsOf(fault).Select(row => box.Top + RowTop(row) + 13))
             canvas.Line(new(x, y), new(x, left.Y), Hue.Fault.Line, 2);
         canvas.Cross(left with { X = x }, 4, Hue.Fault.Line, 2.5);
-        var label = Font.Value.Fit(Words.PartialLabel(fault), width - (2 * Inset) - 4);
+        var label = Font.Value.Fit(Words.BarrierLabel(fault, isPartial: true), width - (2 * Inset) - 4);
         canvas.Text(left with { X = left.X + 4 }, label, Font.Value, Hue.Fault.Line);
     }
 
@@ -113,20 +116,6 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
                 canvas.Rectangle(new(below.X - 2, below.Y - 9, Font.Small.WidthOf(text) + 12, 18), line, radius: 9);
             canvas.Text(below with { X = below.X + (leads ? 4 : 0) }, text, Font.Small, leads ? Ink.Paper : Ink.Quiet);
         }
-    }
-
-    private void DrawValue(Spot corner, string? value, Hue hue, bool isStale = false)
-    {
-        var cell = new Box(corner.X + NameWidth, corner.Y + 8, CellsWidth, CellHeight - 16);
-        canvas.Rectangle(cell, hue.Fill, hue.Line);
-        var text = Font.Value.Fit(value ?? "empty", cell.Width - 16);
-        if (isStale)
-        {
-            canvas.Stripes(cell.Grow(-2), hue.Stripe);
-            canvas.Rectangle(new(cell.Left + 4, cell.Top + 7, Font.Value.WidthOf(text) + 8, 18), hue.Fill);
-        }
-
-        canvas.Text(new(cell.Left + 8, cell.Top + 16), text, Font.Value);
     }
 
     private void DrawLog(Spot corner, NodeState state, long first)

@@ -84,6 +84,7 @@ public static class Storyboard
         var all = trace.Nodes.Where(states.Contains).ToList();
         var shown = Barriers.Victims(faults.Select(span => span.Fault)).Intersect(all).Union(all).Take(MaxNodes).ToList();
         var nodes = all.Intersect(shown).GroupBy(side.Contains).SelectMany(group => group).Union(all).ToList();
+        var longest = nodes.Max(node => StateAt(node, states[node], moments[^1]).Log is [.., var last] ? last.Index : 0);
         var panels = moments.Select(moment => new Panel(
             moment.At,
             moment.Heading,
@@ -93,6 +94,7 @@ public static class Storyboard
             Caption = moment.Caption is [_, ..] caption ? Font.Clean(caption, MaxCaptionLength) : null,
             IsViolation = moment.IsFault,
             Destroyed = moment.Destroyed,
+            ShownEntries = longest == 4 ? 4 : 3, // One more column saves the others from shifting.
             Stale = nodes.FindAll(node =>
                 freshness.StalePeriods(node).Exists(stale => stale.From <= moment.At && moment.At < stale.To)),
         }).ToList();
@@ -145,9 +147,7 @@ public static class Storyboard
         var canvas = new Canvas(Canvas.UsualWidth);
         var bottom = canvas.Heading(title, howToRead, verdict);
         var width = (canvas.Width - (2 * Canvas.Margin) - Gap) / 2;
-        var sentences = new List<string> { $"{Font.Clean(title, 200).TrimEnd('.')}." };
-        if (verdict is not null)
-            sentences.Add(verdict.Text);
+        List<string?> sentences = [verdict?.Text];
         var drawing = new PanelDrawing(canvas, panels, width, colorOf ?? ValuesOf(panels).IndexOf);
         var steps = new List<DiagramStep>();
         foreach (var row in panels.Index().Chunk(2))
@@ -169,25 +169,16 @@ public static class Storyboard
 
         foreach (var step in steps)
             canvas.Markers.AddStep(step with { Later = [.. steps.Skip(step.Number).Select(later => later.Mark)] });
-        if (failure is not null)
-        {
-            sentences.Add(Font.Clean(failure, MaxCaptionLength));
-            bottom = canvas.Note(bottom, sentences[^1], isVerdict: true, isHarm: true);
-        }
+        AddNote(failure is null ? null : Font.Clean(failure, MaxCaptionLength), isVerdict: true, isHarm: true);
+        AddNote(untold, isHarm: true);
+        AddNote(nodes.Count > MaxNodes ? $"Not shown: {Words.List([.. nodes.Skip(MaxNodes).Select(Words.Name)])}." : null);
+        return canvas.ToDiagram(bottom, sentences);
 
-        if (untold is not null)
+        void AddNote(string? text, bool isVerdict = false, bool isHarm = false)
         {
-            sentences.Add(untold);
-            bottom = canvas.Note(bottom, untold, isHarm: true);
+            sentences.Add(text);
+            bottom = text is null ? bottom : canvas.Note(bottom, text, isVerdict, isHarm);
         }
-
-        if (nodes.Count > MaxNodes)
-        {
-            sentences.Add($"Not shown: {Words.List([.. nodes.Skip(MaxNodes).Select(Words.Name)])}.");
-            bottom = canvas.Note(bottom, sentences[^1]);
-        }
-
-        return canvas.ToDiagram(bottom, string.Join('\n', sentences));
     }
 
     private static NodeState StateAt(string node, IEnumerable<StateChange> changes, CaptionedMoment moment)

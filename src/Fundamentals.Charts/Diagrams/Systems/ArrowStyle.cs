@@ -14,4 +14,7 @@ public enum ArrowStyle
 
     /// <summary>Red and ending in a cross, for a message that never arrives.</summary>
     Lost,
+
+    /// <summary>A red arrow, for an error or a response that does harm.</summary>
+    Error,
 }

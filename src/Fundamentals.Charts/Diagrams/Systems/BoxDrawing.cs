@@ -82,15 +82,9 @@ internal sealed class BoxDrawing(SystemModel model, Part part)
         }
 
         if (row.Kind == RowKind.Value)
-        {
-            var hue = model.HueOf(row.Text);
-            canvas.Rectangle(area, hue.Fill, hue.Line);
-            if (model.IsStale(row.Text))
-                canvas.Stripes(area.Grow(-1.5), hue.Stripe);
-        }
-
-        var text = row.Kind == RowKind.Value ? row.Font.Fit(row.Text, area.Width - 4) : row.Text;
-        canvas.CenteredText(middle, text, row.Font, row.Ink);
+            canvas.Value(area, row.Text, model.HueOf(row.Text), model.IsStale(row.Text));
+        else
+            canvas.CenteredText(middle, row.Text, row.Font, row.Ink);
     }
 
     private sealed record Row(RowKind Kind, string Text, Font Font, Ink? Ink = null)

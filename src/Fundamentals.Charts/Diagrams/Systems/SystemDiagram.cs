@@ -80,7 +80,7 @@ public sealed class SystemDiagram
         ArgumentNullException.ThrowIfNull(label);
         var arrow = new Connection(Find(from), Find(to), Words.Text(label).Trim(), style, Number: null);
         ThrowIf(SystemRules.Check(_model, arrow));
-        _model.Arrows.Add(arrow with { Number = AddSentence(sentence, isFault: style == ArrowStyle.Lost) });
+        _model.Arrows.Add(arrow with { Number = AddSentence(sentence, style is ArrowStyle.Lost or ArrowStyle.Error) });
         return this;
     }
 

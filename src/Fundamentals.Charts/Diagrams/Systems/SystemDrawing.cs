@@ -6,7 +6,7 @@ namespace Fundamentals.Charts.Diagrams;
 /// <param name="canvas">Where to draw.</param>
 internal sealed class SystemDrawing(SystemModel model, SystemGrid grid, Canvas canvas)
 {
-    private static readonly Ink TransactionLine = Hue.OfVersion(1).Line;
+    private static readonly Ink TransactionLine = Hue.Blue.Line;
 
     public static Diagram Draw(SystemModel model, string title, string subtitle)
     {
@@ -24,9 +24,7 @@ internal sealed class SystemDrawing(SystemModel model, SystemGrid grid, Canvas c
         var bottom = NumberedSentence.Draw(canvas, drawing.DrawDistances(grid.Bottom + 4), model.Sentences);
         if (unlabeled.Count > 0)
             bottom = canvas.Note(bottom, $"No room for these labels: {string.Join("; ", unlabeled)}.");
-
-        string[] altText = [$"{title.TrimEnd('.')}.", subtitle, .. model.Describe()];
-        return canvas.ToDiagram(bottom, string.Join('\n', altText.Where(sentence => sentence.Length > 0)));
+        return canvas.ToDiagram(bottom, [subtitle, .. model.Describe()]);
     }
 
     /// <summary>Returns the arrows whose labels didn't fit.</summary>
@@ -61,7 +59,7 @@ internal sealed class SystemDrawing(SystemModel model, SystemGrid grid, Canvas c
     private Ink InkOf(Connection arrow) => arrow.Style switch
     {
         ArrowStyle.Supporting => Ink.Quiet,
-        ArrowStyle.Lost => Hue.Fault.Line,
+        ArrowStyle.Lost or ArrowStyle.Error => Hue.Fault.Line,
         _ => model.HueOf(arrow.Label).Line,
     };
 
@@ -97,7 +95,7 @@ internal sealed class SystemDrawing(SystemModel model, SystemGrid grid, Canvas c
 
     private void DrawArrow(Connection arrow, List<Leg> route)
     {
-        var (ink, thickness) = (InkOf(arrow), arrow.Style == ArrowStyle.Main ? 2.5 : 1.4);
+        var (ink, thickness) = (InkOf(arrow), arrow.Style is ArrowStyle.Main or ArrowStyle.Error ? 2.5 : 1.4);
         var last = route[^1];
         var neck = last.To.Toward(last.From, Math.Min(1, 12 / last.Length));
         foreach (var leg in route.SkipLast(1).Append(last with { To = neck }))

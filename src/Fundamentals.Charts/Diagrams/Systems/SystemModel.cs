@@ -75,7 +75,9 @@ internal sealed class SystemModel
 
     public bool IsStale(string value) => StaleValues.Any(stale => Words.Text(stale) == Words.Text(value));
 
-    public Hue HueOf(string value) => Hue.OfVersion(IsStale(value) ? 0 : 1);
+    /// <summary>Gets a value's color. A label that no box holds, such as a request or an error, has none.</summary>
+    public Hue HueOf(string value) => IsStale(value) ? Hue.Amber
+        : Boxes.Any(box => box.Values.Select(Words.Text).Contains(value)) ? Hue.Blue : Hue.Neutral;
 
     /// <summary>Says in sentences what the picture shows.</summary>
     public IEnumerable<string> Describe() =>

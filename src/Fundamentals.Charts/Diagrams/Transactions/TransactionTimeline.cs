@@ -37,8 +37,7 @@ public static class TransactionTimeline
         var story = new TransactionStory(run);
         var drawing = new TransactionDrawing(run);
         var canvas = new Canvas(drawing.Width);
-        var title = story.Title();
-        var bottom = canvas.Heading(title, TransactionStory.HowToRead);
+        var bottom = canvas.Heading(story.Title(), TransactionStory.HowToRead);
         var callouts = story.Callouts();
         bottom = drawing.Draw(canvas, bottom + 12, callouts.Select(callout => callout.Step));
         bottom = NumberedSentence.Draw(canvas, bottom, callouts.ConvertAll(callout => callout.Sentence));
@@ -46,7 +45,6 @@ public static class TransactionTimeline
         if (omitted.Length > 0)
             bottom = canvas.Note(bottom, omitted);
 
-        var sentences = string.Concat(callouts.Select(callout => $"{callout.Sentence}\n"));
-        return canvas.ToDiagram(bottom, $"{title}.\n{story.Transcript()}\n{sentences}{omitted}".TrimEnd());
+        return canvas.ToDiagram(bottom, [story.Transcript(), .. callouts.Select(one => $"{one.Sentence}"), omitted]);
     }
 }
