@@ -32,7 +32,7 @@ public sealed class FoundationRuleTests : IAsyncLifetime
         AssertEditShowsAsync("00-start-here", Carts, find, replace, result);
 
     [Theory]
-    [InlineData(Payments, "if (processedKeys.Add(key))", "", "Retries and key +0 +0 +51")]
+    [InlineData(Payments, "processedKeys.Add(key)", "true", "Retries and key +0 +0 +51")]
     [InlineData(Payments, "Key\", orderId)", "Key\", $\"{shop.Now}\")", "Retries and key +0 +0 +51")]
     [InlineData(Payments, "retry <= 5", "retry <= 0", "Retries and key +95 +49")]
     [InlineData(Payments, "return PaymentResult.Unknown;", "return PaymentResult.Declined;", "Retries and key +95 +49")]
