@@ -49,7 +49,7 @@ public static class CausalityDiagram
     /// <param name="title">What the diagram shows.</param>
     /// <param name="events">One to ten events, in the order in which they happened.</param>
     /// <param name="selected">The index of that event.</param>
-    /// <exception cref="ArgumentException">As for <see cref="Of(string, IReadOnlyList{CausalEvent})"/>, or there is no event at that index.</exception>
+    /// <exception cref="ArgumentException">As for <c>Of</c>, or there is no event at that index.</exception>
     public static Diagram PastAndFuture(string title, IReadOnlyList<CausalEvent> events, int selected)
     {
         Check(title, events);
@@ -126,7 +126,8 @@ public static class CausalityDiagram
             var to = new Spot(from.X + 14, from.Y + (Math.Sign(rows) * (Math.Abs(rows) > 1 ? 40 : 22)));
             _canvas.Line(from, to, Hue.Fault.Line, 1.8);
             _canvas.Cross(to, 5, Hue.Fault.Line, 2.5);
-            _canvas.Text(to with { X = to.X + 10 }, $"never reaches {Words.Name(lost.Message.To)}", Font.Value, Hue.Fault.Line);
+            var text = $"never reaches {Words.Name(lost.Message.To)}";
+            _canvas.Text(to with { X = to.X + 10 }, text, Font.Value, Hue.Fault.Line);
         }
 
         public Diagram Finish(

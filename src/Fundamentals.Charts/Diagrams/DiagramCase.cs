@@ -59,5 +59,6 @@ public sealed record CaseValue(string Text, int Color = CaseValue.Gray)
     public bool IsStale { get; init; }
 
     /// <summary>Returns the value as the diagram's text alternative gives it.</summary>
-    public override string ToString() => $"“{Text}”{(IsCrossedOut ? " (crossed out)" : IsStale ? " (out of date)" : "")}";
+    public override string ToString() =>
+        $"“{Text}”{(IsCrossedOut ? " (crossed out)" : IsStale ? " (out of date)" : "")}";
 }

@@ -76,17 +76,15 @@ public static class QuorumDiagram
             canvas.Arrow(new(LeftOf(read[0] + 0.5), y), new(left - 4, y), isFresh ? Ink.Text : Hue.Fault.Line, 1.5);
             foreach (var replica in read)
             {
-                var hue = Hue.OfVersion(replica < w ? 1 : 0);
-                Value(LeftOf(replica) + 14, _columnWidth - 28, y, ValueOf(replica), hue, isStale: replica >= w);
+                var box = Geometry.Around(new(LeftOf(replica + 0.5), y), _columnWidth - 28, ValueHeight);
+                canvas.Value(box, ValueOf(replica), replica < w ? Hue.Blue : Hue.Amber, isStale: replica >= w);
             }
 
-            Value(left, ResultWidth, y, ValueOf(read[0]), isFresh ? Hue.OfVersion(1) : Hue.Fault, isStale: false);
+            var result = new Box(left, y - (ValueHeight / 2), ResultWidth, ValueHeight);
+            canvas.Value(result, ValueOf(read[0]), isFresh ? Hue.Blue : Hue.Fault);
         }
 
         private double LeftOf(double column) => Canvas.Margin + (column * _columnWidth);
-
-        private void Value(double left, double width, double y, string text, Hue hue, bool isStale) =>
-            canvas.Value(new(left, y - (ValueHeight / 2), width, ValueHeight), text, hue, isStale);
 
         private void Label(double left, double width, double y, string text, Font font) =>
             canvas.CenteredText(new(left + (width / 2), y), font.Fit(text, width - 8), font);

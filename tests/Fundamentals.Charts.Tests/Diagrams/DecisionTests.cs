@@ -44,7 +44,7 @@ public sealed class DecisionTests
         Assert.DoesNotContain("flushes", text);
     }
 
-    internal static List<string> Numbered(Diagram diagram) =>
+    private static List<string> Numbered(Diagram diagram) =>
         [.. diagram.AltText.Split('\n').Where(line => line.StartsWith('(')).Select(line => line[4..])];
 
     // The shop also writes notes that have nothing to do with Ann's order.

@@ -16,7 +16,7 @@ public sealed partial class FaultNamingTests
     {
         { "loss", "from left to right is lost" },
         { "duplicate", "from ann to left arrives twice" },
-        { "restart", "memory intact" },
+        { "restart", "state intact" },
         { "wipe", "loses its memory" },
         { "one way", "(from left to right|left → right)" },
     };
@@ -47,6 +47,17 @@ public sealed partial class FaultNamingTests
         var diagram = Lifelines.Of(Run(sim => Inject(sim, "loss")), new() { Stories = [story] });
 
         Assert.DoesNotContain("is lost", diagram.AltText);
+    }
+
+    [Fact]
+    public void Restart_OfANodeThatDescribesNoState_ClaimsNothingAboutItsMemory()
+    {
+        var sim = new Simulation(seed: 1);
+        sim.AddNode("left", new Store("right", role: null));
+        sim.At(5.Milliseconds, () => sim.Faults.Restart("left"));
+        sim.RunUntilIdle();
+
+        Assert.Contains("and restarts.", Lifelines.Of(sim).AltText);
     }
 
     [Fact]

@@ -72,6 +72,18 @@ public sealed class LayoutTests
         Assert.Empty(new SvgLayout(Lifelines.Of(Call(33, 34).Trace, "Tokens")).Lines(Crossbar));
     }
 
+    [Fact]
+    public void Axis_SaysNotToScale_OnlyIfItIsUneven()
+    {
+        var even = Call(34);
+        var uneven = Call(34);
+        uneven.AddClient("bob", 50.Milliseconds, async bob => $"is {await bob.Call("db", 35)}");
+        uneven.RunUntilIdle();
+
+        Assert.DoesNotContain("not to scale", new SvgLayout(Lifelines.Of(even.Trace, "Tokens")).Prose);
+        Assert.Contains("not to scale", new SvgLayout(Lifelines.Of(uneven.Trace, "Tokens")).Prose);
+    }
+
     [Theory]
     [InlineData(true, "(too late)")]
     [InlineData(false, "(lost)")]

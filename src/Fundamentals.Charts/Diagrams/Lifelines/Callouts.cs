@@ -91,7 +91,7 @@ internal static class Callouts
     private static List<Callout> ChooseShown(List<Callout> told, LifelineOptions options)
     {
         var harm = told.FindLast(callout => callout.IsHarm);
-        var ranked = Enumerable.Reverse(told).OrderByDescending(callout =>
+        var ranked = Enumerable.Reverse(told).Where(callout => Rank(callout) >= 0).OrderByDescending(callout =>
             Rank(callout) - (callout.At > harm?.At && callout.Priority <= Notable ? 2 : 0));
         var faults = told.Where(callout => callout.Incident is not null).Take(MaxFaults).ToList();
         if (options.MaxSentences is { } max)
@@ -107,12 +107,13 @@ internal static class Callouts
             fault.Subject is Hop or FaultSpan { Fault.Kind: FaultKind.Crash, End: not null };
     }
 
-    // Lost news, a new leader or a client's overwrite explains what follows. A fault without effect explains nothing.
+    // Lost news, a new leader or a client's overwrite explains what follows. A fault that had no effect, or
+    // that a story has explained, needs only its label.
     private static int Rank(Callout callout) => callout switch
     {
         { IsHarm: true } => (2 * Authored) + 1,
         { Incident: not null, Priority: < Authored } => (2 * Authored) - 1,
-        { Subject: FaultSpan, Priority: 3 } => (2 * Notable) - 1,
+        { Subject: FaultSpan, Priority: 3 } => -1,
         { Subject: Hop { IsLost: true, Carries: not null }, Priority: Notable } => (2 * Notable) + 2,
         { Subject: Hop { Change.After.State.Role: "leader" or "primary" } hop, Priority: Notable }
             when hop.Change?.Before.State.Role != hop.Change?.After.State.Role => (2 * Notable) + 1,

@@ -25,7 +25,8 @@ internal sealed class Drawing(Scene scene, Layout layout)
         DrawShapes();
         foreach (var caption in layout.Captions)
             caption.Draw(_canvas, _rows.Origin);
-        var y = DrawAxis(_canvas, new(_axis.Left, Math.Round(_rows.Origin + below + 14)), _axis.Right, _axis.Ticks, _axis.X);
+        var origin = new Spot(_axis.Left, Math.Round(_rows.Origin + below + 14));
+        var y = DrawAxis(_canvas, origin, _axis.Right, _axis.Ticks, _axis.X);
         _canvas.EndPicture(y + 2);
         AddSteps(top - 4, y - 30);
         y = DrawListed(y);
@@ -43,10 +44,8 @@ internal sealed class Drawing(Scene scene, Layout layout)
             DrawFault(fault);
         scene.Periods.ForEach(DrawPeriod);
         _rows.Routine.ForEach(hop => DrawHop(hop, Ink.Faint, 1));
-        foreach (var hop in scene.Hops.Where(hop => !hop.IsRoutine && !layout.IsBold(hop)))
-            DrawHop(hop, layout.InkOf(hop), 1.1);
-        foreach (var hop in scene.Hops.Where(hop => !hop.IsRoutine && layout.IsBold(hop)))
-            DrawHop(hop, layout.InkOf(hop), 2.6);
+        foreach (var hop in scene.Hops.Where(hop => !hop.IsRoutine).OrderBy(layout.IsBold))
+            DrawHop(hop, layout.InkOf(hop), layout.IsBold(hop) ? 2.6 : 1.1);
     }
 
     private void DrawLine(string line)
@@ -135,12 +134,13 @@ internal sealed class Drawing(Scene scene, Layout layout)
     }
 
     /// <summary>Draws a time axis, which says so if its ticks aren't spaced to scale, and returns the y below it.</summary>
-    public static double DrawAxis(Canvas canvas, Spot left, double right, IReadOnlyList<TimeSpan> ticks, Func<TimeSpan, double> xOf)
+    public static double DrawAxis(
+        Canvas canvas, Spot left, double right, IReadOnlyList<TimeSpan> ticks, Func<TimeSpan, double> xOf)
     {
         var (y, first, last, isShort) = (left.Y, ticks[0], ticks[^1], ticks[^1].TotalSeconds < 10);
         canvas.Arrow(left, new(right, y), Ink.Faint, 1);
         canvas.Text(new(Canvas.Margin, y), isShort ? "time in ms" : "time", Font.Small, Ink.Quiet);
-        if (ticks.Any(time => Math.Abs(xOf(time) - double.Lerp(xOf(first), xOf(last), (time - first) / (last - first))) > 2))
+        if (ticks.Any(at => Math.Abs(xOf(at) - double.Lerp(xOf(first), xOf(last), (at - first) / (last - first))) > 2))
             canvas.Text(new(Canvas.Margin, y + 16), NotToScale, Font.Small, Ink.Quiet);
         var (free, previous) = (left.X - 4, "");
         foreach (var time in ticks)

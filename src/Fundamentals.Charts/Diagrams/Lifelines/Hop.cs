@@ -7,7 +7,7 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>An author's sentence about an event, and whether the event is harm.</summary>
 internal sealed record Explanation(string Text, bool IsHarm)
 {
-    /// <summary>Gives the invariants' verdict. Silence breaks none, so a pass names the clients that got no response.</summary>
+    /// <summary>Gives the invariants' verdict. Silence breaks none, so a pass names any unanswered client.</summary>
     public static Explanation? OfInvariants(Trace trace)
     {
         if (trace.Whole is not { Invariants: { } invariants, Events: var events })
@@ -83,7 +83,7 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     public string Fate => IsLate ? " (too late)" : IsLost ? " (lost)" : Flight.IsCopy ? " (duplicate)" : "";
 
     public bool IsDecisive => IsEmphasized ?? (!IsRoutine
-        && (Change is not null || IsHarm || (IsLost && !IsSpare) || IsStaleResponse || HasNoEffect || Refusal is not null));
+        && (Change is not null || (IsLost && !IsSpare) || IsStaleResponse || HasNoEffect || Refusal is not null));
 
     public Hue Hue => Why is { IsHarm: true } ? Hue.Fault
         : Change?.After.Hue is { } hue && hue != Hue.Empty ? hue : Carries?.Hue ?? Hue.Neutral;

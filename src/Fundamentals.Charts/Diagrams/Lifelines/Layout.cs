@@ -98,12 +98,8 @@ internal sealed class Layout
 
     private void TakeLines()
     {
-        foreach (var span in _scene.Faults)
-        {
-            foreach (var box in Rows.BoxesOf(span))
-                _space.Take(box);
-        }
-
+        foreach (var box in _scene.Faults.SelectMany(Rows.BoxesOf))
+            _space.Take(box);
         foreach (var line in _scene.Lines)
             _space.TakeLine(Rows.BoxOf(line).Grow(2));
     }
@@ -156,7 +152,7 @@ internal sealed class Layout
         // A barrier runs across every arrow, so it has to say if it only stops some of them.
         var text = Words.BarrierLabel(span.Fault, Barriers.IsBetweenNodes(span.Fault) && Rows.IsPartial(span));
         if (span.End <= _scene.To && Incident.KeepsMemory(_scene.BeginOf(span), _scene.Trace.Whole) is { } isKept)
-            text += isKept ? ", memory kept" : ", memory lost";
+            text += isKept ? ", state kept" : ", memory lost";
         var label = new Caption(span, [text], Font.Value, Hue.Fault.Line) { Ground = Hue.Fault.Fill };
         foreach (var box in Rows.BoxesOf(span))
         {
@@ -209,7 +205,8 @@ internal sealed class Layout
             var (hop, isBold) = (same.First(), IsBold(same.First()));
             var isResponse = !_scene.Trace.Nodes.Contains(hop.Message.To);
             if (!isResponse && Captions.Exists(caption => caption.Subject is Hop other
-                && other.Sent == hop.Sent && FanOf(other) == same.Key))
+                && other.Sent == hop.Sent && (FanOf(other) == same.Key
+                    || (hop.IsLost && other.IsLost && (hop.Message.From, hop.Label) == (other.Message.From, other.Label)))))
                 continue;
             var search = NewSearch(isBold ? Far : 0);
             var count = isResponse ? same.Count() : 1;

@@ -20,7 +20,7 @@ internal sealed record Remark(string Line, TimeSpan At, string Text, string Acti
     /// <summary>Gets its place among the notes that led to the result, from 0, or null if it isn't one.</summary>
     public int? Rank { get; init; }
 
-    /// <summary>Gets a value indicating whether it has no label, because a sentence says the same.</summary>
+    /// <summary>Gets a value indicating whether it has no label, because only a sentence or a step tells it.</summary>
     public bool IsBare { get; init; }
 
     public bool Repeats(Remark other) => Line == other.Line && At == other.At && Text == other.Text;
@@ -31,14 +31,15 @@ internal static class Remarks
 {
     private const string CallTimesOut = "call times out";
 
-    // A longer note is a sentence, which would compete with a story's.
+    // A longer note is a sentence, which would compete with the numbered ones.
     private const int MaxLabel = 24;
 
     public static List<Remark> Of(Trace trace, Holdings holdings, Effects effects, LifelineOptions options)
     {
         var rareTimers = options.IsChosen ? [] : FindRareTimers(trace.Whole);
-        var ranks = Decisions.Of(trace).Index().ToDictionary(entry => entry.Item.Id, entry => (int?)entry.Index);
-        var isStory = options.IsChosen && !options.IsHandPicked;
+        var decisions = options.IsChosen ? [] : Decisions.Of(trace);
+        var ranks = decisions.Index().ToDictionary(entry => entry.Item.Id, entry => (int?)entry.Index);
+        var told = decisions.Select(note => note.Detail).ToHashSet();
         List<Remark> remarks = [];
         foreach (var happened in trace.Events)
         {
@@ -47,8 +48,10 @@ internal static class Remarks
                 continue;
             if (Of(happened, holdings, options, rareTimers) is not { } remark || remarks.TakeLast(2).Any(remark.Repeats))
                 continue;
-            var isBare = isStory && remark is { Why: null, Text.Length: > MaxLabel } && Decisions.Includes(happened, trace);
-            remarks.Add(remark with { Rank = options.IsChosen ? null : ranks.GetValueOrDefault(happened.Id), IsBare = isBare });
+            var isTold = options is { IsChosen: true, EndsAt: null } || told.Contains(happened.Detail);
+            var isBare = remark.Text.Length > (isTold ? MaxLabel : Words.MaxValue) && remark.Why is null
+                && Decisions.Includes(happened, trace);
+            remarks.Add(remark with { Rank = ranks.GetValueOrDefault(happened.Id), IsBare = isBare });
         }
 
         // A client whose result is a timeout would otherwise say so twice.

@@ -70,11 +70,9 @@ internal sealed class Rows
     public Box BoxOf(Remark remark) => BoxOf(remark.Line) with { Left = Axis.X(remark.At), Width = 0 };
 
     /// <summary>Gets the parts of a bar that are out of date.</summary>
-    public IEnumerable<Box> StripesOf(Holding held)
-    {
-        foreach (var stale in held.Stale.Where(stale => stale.From <= _scene.To && stale.To > _scene.From))
-            yield return BoxOf(held, stale.From, stale.To);
-    }
+    public IEnumerable<Box> StripesOf(Holding held) => held.Stale
+        .Where(stale => stale.From <= _scene.To && stale.To > _scene.From)
+        .Select(stale => BoxOf(held, stale.From, stale.To));
 
     /// <summary>Says whether a period is a bar on its line. If that place is taken, it's a bracket.</summary>
     public bool IsBar(LifelinePeriod period) => _bars.Contains(period);
@@ -110,7 +108,7 @@ internal sealed class Rows
             y += _bars.Exists(bar => bar.Line == span.Fault.Nodes[0]) ? PeriodHeight / 2 : 0;
             yield return IsBar(span)
                 ? new(left, y - (PeriodHeight / 2), width, PeriodHeight)
-                : new(left, y + 1, width, 9);
+                : new(left, y, width, 8);
         }
 
         foreach (var row in _barriers[span])
@@ -126,7 +124,7 @@ internal sealed class Rows
             && _barriers[span].Exists(row =>
                 _scene.Lines.IndexOf(hop.Message.From) < row != _scene.Lines.IndexOf(hop.Message.To) < row));
 
-    /// <summary>Gets an arrow's last leg. One that doesn't arrive stops at a barrier, or just short of its receiver.</summary>
+    /// <summary>Gets an arrow's last leg. A lost one stops at a barrier, or just short of its receiver.</summary>
     public Leg PathOf(Hop hop)
     {
         var direction = Math.Sign(Y(hop.Message.To) - Y(hop.Message.From));

@@ -48,11 +48,8 @@ internal sealed partial record Scene
     private bool IsCarriedOver(Hop hop, TimeSpan from) =>
         hop.Ended >= from && hop.Why is not null && Options.Labeled?.Invoke(hop.Message) == true;
 
-    private Remark Numbered(Remark decision) => decision with
-    {
-        Why = new(Decisions.Sentence(Trace.Whole.Events[(int)decision.EventId - 1]), IsHarm: false),
-        IsBare = true,
-    };
+    private Remark Numbered(Remark note) =>
+        note with { Why = new(Decisions.Sentence(Trace.Whole.Events[(int)note.EventId - 1]), false), IsBare = true };
 
     private Scene Window(TimeSpan from, int limit)
     {

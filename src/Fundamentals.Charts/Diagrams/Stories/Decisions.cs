@@ -50,7 +50,7 @@ internal sealed class Decisions
     public static string Sentence(TraceEvent note) =>
         $"{Words.Name(note.Node)}: {Font.Clean($"{note.Detail}", 120).TrimEnd('.')}.";
 
-    /// <summary>Says whether an event is a node's note, or a client's reaction to a call other than its last words.</summary>
+    /// <summary>Says whether an event is a node's note, or a client's reaction but not its last words.</summary>
     public static bool Includes(TraceEvent happened, Trace trace) =>
         happened is { Kind: TraceKind.Note, Detail: not Client.Done }
         && (trace.Nodes.Contains(happened.Node) ? happened.Cause > 0 || happened.At > TimeSpan.Zero

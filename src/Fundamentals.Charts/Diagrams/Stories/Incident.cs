@@ -13,6 +13,7 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
 {
     private const int MaxOfAKind = 2;
     private const int MaxInNote = 3;
+    private const string NeverSent = "is never sent";
 
     public Fault? Fault => (Event.Detail as FaultChange)?.Fault;
 
@@ -24,7 +25,8 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
         var lasting = whole.Events.Where(happened => happened.Detail is FaultChange { Begins: true })
             .Where(begin => Matters(begin, whole) && !quoted.Exists(happened => Shows(happened, begin, whole)))
             .Select(begin => new Incident(begin, Describe(begin, whole)));
-        return [.. lasting.Concat(OfMessages(whole, quoted)).Where(one => one.Event.At <= end).OrderBy(one => one.Event.Id)];
+        var all = lasting.Concat(OfMessages(whole, quoted));
+        return [.. all.Where(incident => incident.Event.At <= end).OrderBy(incident => incident.Event.Id)];
     }
 
     /// <summary>Tells of the faults that have no place in a picture, or returns null if there are none.</summary>
@@ -43,19 +45,20 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
         var length = end.At > begin.At ? $" for {Code.Words(end.At - begin.At)}" : "";
         return Words.Sentence(fault).TrimEnd('.') + length + KeepsMemory(begin, whole) switch
         {
-            true => ", and restarts with its memory intact, as if it were on disk.",
+            true => ", and restarts with its state intact, as if it were on disk.",
             false => ", and loses its memory and work in progress.",
             _ when fault.Kind is FaultKind.Crash && end.Id > 0 => ", and restarts.",
             _ => exempt is [] ? "." : $", but not from {Words.List(exempt.ConvertAll(Words.Name))}.",
         };
     }
 
-    /// <summary>Says whether a crashed node restarts as it was. It's null if it stays down or drops a part by itself.</summary>
+    /// <summary>Says whether a crashed node restarts as it was, or returns null if the run doesn't show that.</summary>
     public static bool? KeepsMemory(TraceEvent begin, Trace whole) => EndOf(begin, whole) switch
     {
         { Detail: FaultChange { Fault: { Kind: FaultKind.Crash } crash } } end =>
             crash.LoseMemory || whole.Forgetful.Contains(end.Node) ? false
-            : whole.States.Any(change => change.Cause == 0 && change.At == end.At && change.Node == end.Node) ? null : true,
+            : whole.States.LastOrDefault(change => change.Node == end.Node && change.At <= end.At) is { } held
+                && !(held.Cause == 0 && held.At == end.At) ? true : null,
         _ => null,
     };
 
@@ -85,31 +88,33 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
     // Of many, those of the rarest kinds of message are the likeliest to have mattered.
     private static IEnumerable<Incident> OfMessages(Trace whole, List<TraceEvent> quoted)
     {
-        if (whole.Strikes.Count == 0
-            && !whole.Events.Any(happened => happened.Kind is TraceKind.Duplicate or TraceKind.Corrupt || IsLoss(happened)))
+        if (whole.Strikes is []
+            && !whole.Events.Any(one => one.Kind is TraceKind.Duplicate or TraceKind.Corrupt || IsLoss(one)))
             return [];
         var flights = Flights.Of(whole);
         var counts = flights.CountBy(flight => TypeOf(flight.Message)).ToDictionary();
         var told = quoted.Where(drop => IsLoss(drop)).Select(drop => TypeOf(drop.Message!)).ToHashSet();
         return flights.Where(flight => !(IsLoss(flight.End) && told.Contains(TypeOf(flight.Message))))
-            .GroupBy(flight => FateOf(flight, whole)).Where(same => same.Key is not null)
+            .GroupBy(flight => FateOf(flight, whole))
+            .Where(same => same.Key is not null && !(same.Key is NeverSent && quoted.Exists(IsCrash)))
             .SelectMany(same => same.GroupBy(flight => TypeOf(flight.Message)).OrderBy(alike => counts[alike.Key])
                 .Take(MaxOfAKind).Select(alike => Tell(alike.First(), same.Key!, alike.Count() - 1)));
 
+        static bool IsCrash(TraceEvent happened) => happened.Detail is FaultChange { Fault.Kind: FaultKind.Crash };
         static object TypeOf(Message message) => message.Body as string ?? (object)message.Body.GetType();
     }
 
     private static Incident Tell(Flight flight, string fate, int more) => new(
         IsLoss(flight.End) ? flight.End!.Value : flight.Sent,
-        $"“{Words.Body(flight.Message)}” from {Words.Name(flight.Message.From)} to {Words.Name(flight.Message.To)} {fate}"
-            + (more > 0 ? $", like {Numbers.Of(more, "other")} of its kind." : "."),
+        $"“{Words.Body(flight.Message)}” from {Words.Name(flight.Message.From)} to {Words.Name(flight.Message.To)} "
+            + fate + (more > 0 ? $", like {Numbers.Of(more, "other")} of its kind." : "."),
         flight);
 
     /// <summary>Says what a fault did to a message, or returns null if none struck it.</summary>
     public static string? FateOf(Flight flight, Trace whole) =>
         (flight, whole.Strikes.Find(strike => strike.Sent.Id == flight.Sent.Id).Fault) switch
         {
-            (_, { Kind: FaultKind.Crash }) => "is never sent",
+            (_, { Kind: FaultKind.Crash }) => NeverSent,
             (_, { Kind: FaultKind.Delay } delay) => $"arrives {Code.Words(delay.Delay)} late",
             ({ IsCopy: true }, _) => flight.ReachedReceiver ? "arrives twice" : "is duplicated",
             ({ IsDamaged: true }, _) => "is altered on its way",

@@ -24,7 +24,8 @@ internal sealed record Narration(string Title, List<(StoryStep Step, Quote Event
             if (found.Count == story.Steps.Count)
             {
                 var told = found.FindAll(pair => pair.Step.Sentence is [_, ..]);
-                return new(story.Title ?? outcome, told) { Quoted = told is [] ? [] : found.ConvertAll(pair => pair.Event.EventId) };
+                var quoted = told is [] ? [] : found.ConvertAll(pair => pair.Event.EventId);
+                return new(story.Title ?? outcome, told) { Quoted = quoted };
             }
 
             if (found.Count <= mostFound)

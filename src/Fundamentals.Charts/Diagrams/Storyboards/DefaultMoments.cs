@@ -19,8 +19,7 @@ internal static class DefaultMoments
         var leaders = Words.NewLeaders(trace).Where(change => change.At > TimeSpan.Zero && change.At <= end)
             .Select(change => Moment(change.At, $"{change.Node} is {change.State.Role}"));
         var faults = Incident.Of(trace).ConvertAll(incident => Moment(incident.Event.At, Name(incident)));
-        var decisions = Decisions.Of(trace).Take(Decisions.MaxTold)
-            .Select(note => Moment(note.At, $"{note.Node} decides"));
+        var decisions = Decisions.Of(trace).Take(Decisions.MaxTold).Select(note => Moment(note.At, $"{note.Node} decides"));
         var violation = trace.Whole.Invariants?.Violation;
         var broken = violation is null ? default(TimeSpan?) : violation.At < end ? violation.At : end;
         List<CaptionedMoment> harm = broken is { } at ? [Moment(at, $"Now {violation!.What}")] : [];

@@ -49,9 +49,9 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
 
     public Fault? OutageOf(string node) => OutageOf(node, Faults);
 
-    public bool Shows(Fault? fault) => fault is not null && Faults.Contains(fault)
-        && (Barriers.IsBetweenNodes(fault) || fault.Kind is FaultKind.Crash or FaultKind.Pause)
-        && Nodes.Exists(node => fault.Nodes.Contains(node.Name) || fault.Others.Contains(node.Name));
+    public bool Shows(Fault? fault) => fault is not null && Faults.Contains(fault) && Nodes.Exists(node =>
+        OutageOf(node.Name) == fault
+        || (fault.Nodes.Union(fault.Others).Contains(node.Name) && Barriers.IsBetweenNodes(fault)));
 
     public string Describe()
     {
@@ -69,8 +69,8 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
     public string ChangesSince(Panel? earlier)
     {
         var before = earlier?.Faults ?? [];
-        var changes = Nodes.Index()
-            .SelectMany(row => Changes(earlier?.Nodes[row.Index].State, row.Item.State), (row, text) => (row.Item.Name, text))
+        var changes = Nodes
+            .SelectMany((node, row) => Changes(earlier?.Nodes[row].State, node.State).Select(text => (node.Name, text)))
             .GroupBy(change => change.text, change => Words.Name(change.Name));
         var sentences = before.Except(Faults).Select(Ended)
             .Concat(Reasons ?? Faults.Except(before).Select(Begun))
@@ -106,7 +106,7 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
         else if (before is not null && !leads && now.Role is { } role && role != before.Role && now.Term is null)
             yield return $"has become {Words.Name(role)}.";
         if (before is not null && before.Value != now.Value)
-            yield return $"now holds {Quote(now, before)}{(before.Value is null ? "" : $" instead of {Quote(before, now)}")}.";
+            yield return $"now holds {Text(now, before)}{(before.Value is null ? "" : $" instead of {Text(before, now)}")}.";
         if (!leads || now.Log is not [.., var last] || before?.Log.Contains(last) == true)
             yield break;
         if (!last.IsCommitted)
@@ -115,7 +115,7 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
             yield return $"has committed “{Words.Text(last.Command)}”.";
 
         static string Kind(LogSlot entry) => entry.IsCommitted ? "committed entry" : "entry";
-        static string Quote(NodeState one, NodeState other) =>
+        static string Text(NodeState one, NodeState other) =>
             one.Value is null ? "nothing" : $"“{Words.Text(one.Value, other.Value)}”";
     }
 }

@@ -49,8 +49,9 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
             var corner = new Spot(left, box.Top + RowTop(row));
             DrawName(corner, name, state, panel);
             var cell = new Box(corner.X + NameWidth, corner.Y + 8, CellsWidth, CellHeight - 16);
-            var hue = panel.Destroyed.Contains(name) ? Hue.Fault : Hue.OfVersion(state.Value is null ? -1 : colorOf(state.Value));
-            if (panel.HasLogs && !panel.Destroyed.Contains(name))
+            var isDestroyed = panel.Destroyed.Contains(name);
+            var hue = isDestroyed ? Hue.Fault : Hue.OfVersion(state.Value is null ? -1 : colorOf(state.Value));
+            if (panel.HasLogs && !isDestroyed)
                 DrawLog(corner, state, first);
             else
                 canvas.Value(cell, ValueOf(state, panel) ?? "empty", hue, panel.Stale.Contains(name));
