@@ -52,6 +52,9 @@ public static class ColumnChart
         {
             marks.Add(new(label, Palette.Ink, Mark.Box(-0.5, end, level, level)) { Label = label });
             sentences.Add($"{label}: {level}.");
+            traces.Add(new Trace("scatter").With(
+                ("x", names), ("y", Array.ConvertAll(names, _ => level)), ("mode", "markers"), ("opacity", 0), ("showlegend", false),
+                ("hoverinfo", "text"), ("hovertext", $"{PlotlyText.Literal(label)}: {Numbers.Count(level)}")));
         }
 
         var row = SheetRow.Of(axis, height: 230, new Scale(axis, tops.Append(limit?.Count ?? 0), padding: 0.01), [[.. marks]]);

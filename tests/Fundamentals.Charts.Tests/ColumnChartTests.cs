@@ -14,7 +14,7 @@ public sealed class ColumnChartTests
         var figure = JsonNode.Parse(Load().Json)!;
 
         Assert.Equal("stack", (string?)figure["layout"]!["barmode"]);
-        Assert.Equal(["[3,4]", "[5,0]"], figure["data"]!.AsArray().Select(one => one!["y"]!.ToJsonString()));
+        Assert.Equal(["[3,4]", "[5,0]", "[6,6]"], figure["data"]!.AsArray().Select(one => one!["y"]!.ToJsonString()));
         Assert.Equal(6, (double)figure["layout"]!["shapes"]![0]!["y0"]!);
         Assert.Contains("carts: ash 3, oak 4.", Load().AltText);
     }

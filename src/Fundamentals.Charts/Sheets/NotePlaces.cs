@@ -56,6 +56,9 @@ internal sealed class NotePlaces
                 if (mark.Fill is null && other.Mark != mark && other.Top[i] <= other.Bottom[i])
                     rooms[i] = Math.Min(rooms[i], Math.Abs(other.Top[i] - top[i]));
             }
+
+            if (top[i] <= bottom[i] && (_taken[i] & Bits(top[i] - 30, top[i] + 30)) != 0)
+                rooms[i] /= 4;
         }
 
         // A label is wide, so its neighborhood counts too. Of equal places, the last wins.

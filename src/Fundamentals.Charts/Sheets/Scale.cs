@@ -52,7 +52,7 @@ internal sealed class Scale
     // The revision says what the axis measures, even where it has no title.
     public Plotly.NET.LayoutObjects.LinearAxis Draw(bool isFixed)
     {
-        var drawn = LineChart.Draw(_axis, _values).With(("uirevision", PlotlyText.Literal(_axis.Title)));
+        var drawn = LineChart.Draw(_axis, _values).With(("exponentformat", "none"), ("uirevision", PlotlyText.Literal(_axis.Title)));
         if (isFixed)
             drawn.With(("range", new[] { From, To }));
         return IsNamedByTicks ? drawn.With(("title", Attributes.Of(("text", ""))), ("ticksuffix", PlotlyText.Literal($" {_axis.Unit}".TrimEnd()))) : drawn;

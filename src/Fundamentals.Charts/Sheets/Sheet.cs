@@ -56,7 +56,8 @@ internal sealed record Sheet(
     public string Describe()
     {
         var notes = LocateNotes().Select(one => (one.Number > 0 ? $"({one.Number}) " : "")
-            + (Columns[one.Column].Name is { Length: > 0 } name ? $"{name}: " : "") + one.Note.Text);
+            + (Columns[one.Column].Name is { Length: > 0 } name ? $"{name}: " : "")
+            + (Rows.Count > 1 && Rows[one.Row].Name == one.Note.On ? $"{one.Note.On}: " : "") + one.Note.Text);
         var sentences = notes.Prepend(FullSubtitle).Where(text => text.Length > 0).Select(text => $"{text.TrimEnd('.')}.");
         return string.Join(' ', [$"{Title}.", .. sentences, Description]);
     }

@@ -85,7 +85,7 @@ internal sealed class SheetLayout
     private static double GutterOf(SheetRow row) => row.Lanes.Count > 0
         ? Math.Min(HouseStyle.Width / 2, row.Lanes.Max(NotePlaces.Text.WidthOf) + 12)
         : NameOf(row).Select(NameFont.WidthOf).Concat(DetailOf(row).Select(NotePlaces.Text.WidthOf)).DefaultIfEmpty().Max()
-            + (row.HasAxis ? TickWidth : 14);
+            + (row.HasAxis ? Math.Max(TickWidth, NotePlaces.Text.WidthOf($"{row.Scale.Highest:N0}") + 12) : 14);
 
     private static string Join(IEnumerable<string> lines, bool isBold = false) => string.Join("<br>",
         lines.Select(PlotlyText.Literal).Select(line => isBold ? $"<b>{line}</b>" : line));

@@ -84,13 +84,55 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
         Assert.Equal(copes, percentOfCapacity <= 100);
     }
 
+    // Another name or hash function puts the pieces and the points elsewhere, so the advice has to hold for most.
+    [Theory]
+    [InlineData(5, 2000, 10, true)]
+    [InlineData(5, 5000, 10, true)]
+    [InlineData(7, 8000, 10, true)]
+    [InlineData(5, 5000, 4, false)]
+    [InlineData(7, 8000, 3, false)]
+    public async Task Salting_CopesForNearlyEveryCounter_WithTenPiecesPerNode(int nodes, int views, int perNode, bool copes)
+    {
+        var count = await chapter.RunAsync($$"""
+            var saltedRing = ConsistentHashRing.Of(allNodes[..{{nodes}}]);
+            Enumerable.Range(0, 100).Count(name =>
+            {
+                var counter = new SaltedCounter($"deal-{name}", {{nodes * perNode}});
+                for (var view = 0; view < {{views}}; view++)
+                    counter.Increment();
+                return MeasureLoad(saltedRing, counter.Pieces).All(node => node.Total <= 4000);
+            })
+            """);
+
+        Assert.Equal(copes, int.Parse(count!) >= 90);
+    }
+
+    [Theory]
+    [InlineData(4, 10, false)]
+    [InlineData(4, 100, true)]
+    [InlineData(7, 100, true)]
+    [InlineData(60, 100, false)]
+    [InlineData(60, 200, true)]
+    public async Task Vnodes_AsRecommended_BalanceNearlyEveryRing(int nodes, int vnodes, bool isBalanced) => Assert.Equal(
+        isBalanced,
+        int.Parse((await chapter.RunAsync($"Enumerable.Range(0, 100).Count(seed => IsBalanced({nodes}, {vnodes}, seed))"))!) >= 90);
+
+    [Theory]
+    [InlineData("""start.Remove("oak").Add("oak", weight: 2)""", "oak grows by.* 0 move for nothing")]
+    [InlineData("""start.Remove("oak").Add("oak", weight: 0.5)""", " 0 move for nothing")]
+    [InlineData("""start.Remove("cedar")""", @"which come from cedar\..* 0 move for nothing")]
+    [InlineData("start", "0% of the keys move.*10,000 stay")]
+    [InlineData("ConsistentHashRing.Of(nodes, new() { Hash = KeyHash.XxHash3(1) })", @"[67],\d{3} move for nothing")]
+    public async Task DrawMoves_BlamesOnlyMovesThatNoNewShareNeeds(string after, string expected) => Assert.Matches(
+        expected, await chapter.RunAsync($"var start = ConsistentHashRing.Of(nodes); DrawMoves(\"t\", start, {after}).AltText"));
+
     public sealed class Chapter() : ReaderSession("10-partitioning.ipynb")
     {
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "modulo-by-hand", "draw-moves", "ring-by-hand", "vnodes", "measure-load", "salting",
-                "month-of-orders", "make-orders", "rendezvous-scores", "jump-moves", "shard-server");
+                "setup", "modulo-by-hand", "draw-moves", "ring-by-hand", "vnodes", "draw-shares", "measure-load",
+                "salting", "target-run", "month-of-orders", "make-orders", "rendezvous-scores", "jump-moves", "shard-server");
             await RunAsync(string.Join('\n', UnstagedFaults.Cell, UnstagedRuns));
         }
     }

@@ -134,6 +134,22 @@ public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapte
     }
 
     [Fact]
+    public async Task Counter_WhoseReplicaLosesItsMemory_DoesNotBlameTheMerge()
+    {
+        var text = await chapter.RunAsync("""
+            var forgetful = new Simulation(seed: 1);
+            Dictionary<string, Replica<GCounter>> forgetting = [];
+            forgetful.AddNodes(cities, peers => forgetting[peers.Me] = new(peers, GCounter.Zero, (a, b) => a.Merge(b)));
+            forgetful.At(1.Seconds, () => forgetful.Faults.Isolate("tokyo"));
+            forgetful.At(2.Seconds, () => forgetful.Faults.Restart("tokyo", loseMemory: true));
+            CountViews(forgetful, forgetting, (counter, city) => counter.Increment(city), (a, b) => a.Merge(b),
+                counter => counter.Total, seconds: 4, watch: "tokyo").Notes.Single().Text
+            """);
+
+        Assert.StartsWith("No replica remembers", text);
+    }
+
+    [Fact]
     public async Task Escrow_WithSharesThatAddUpToTooMuch_OversellsAndSaysWhy()
     {
         await chapter.RunCellsAsync("escrow-chart");

@@ -40,7 +40,7 @@ public sealed class NoteTests
         var picture = DashboardChart.OfRuns("t", new("time"), Run("left", new("First", 1, "b"), new("", 2)), Run("right"))
             .WithNotes(new("plain", 1) { IsLabel = true }, new("Second.", 5, "top") { IsHarm = true }).WithSubtitle("Read on");
 
-        Assert.StartsWith("t. Read on. (1) left: First. right: plain. (2) right: Second. 2 metrics", picture.AltText);
+        Assert.StartsWith("t. Read on. (1) left: First. right: plain. (2) right: top: Second. 2 metrics", picture.AltText);
         Assert.Equal(["<b>2</b>", "<b>1</b>"], Texts(Figure.Parse(picture), "number"));
         Assert.Equal(
             [("Second.", "x2", 5, Palette.Harm), ("First", "x", 1, Palette.Ink)],

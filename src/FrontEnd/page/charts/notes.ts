@@ -26,7 +26,9 @@ function move(annotation: Annotation, scale: number, headingLength: number): voi
   } else if (name === "number") {
     Object.assign(annotation, { xshift: 0, yshift: badgeShift(yshift) });
   } else if (name === "label") {
-    annotation.xshift = xshift * scale;
+    // The label will be wrapped again, and then grow upward, away from its point.
+    const bottom = (yshift ?? 0) - countLines(text) * lineHeight;
+    Object.assign(annotation, { text: oneLine(text), xshift: xshift * scale }, bottom < 0 ? {} : { yshift: bottom, yanchor: "bottom" });
   } else if (name === "heading") {
     annotation.text = wrap(text, headingLength);
   }
