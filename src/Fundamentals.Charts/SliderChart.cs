@@ -84,7 +84,9 @@ public static class SliderChart
         {
             for (var i = 1; i < figures.Length; i++)
             {
-                if (!JsonNode.DeepEquals(PlaceOf(0, axis), PlaceOf(i, axis)))
+                // A row grows to make room for its notes, and the slider's frames move it.
+                var isRowInBoth = axis[0] == 'y' && PlaceOf(0, axis) is not null && PlaceOf(i, axis) is not null;
+                if (!isRowInBoth && !JsonNode.DeepEquals(PlaceOf(0, axis), PlaceOf(i, axis)))
                     throw new ArgumentException($"The charts for steps '{steps[0].Step}' and '{steps[i].Step}' have their {axis} at different places, {PlaceOf(0, axis)?.ToJsonString() ?? "the default position"} and {PlaceOf(i, axis)?.ToJsonString() ?? "the default position"}; all steps of a slider need the same layout.", nameof(steps));
             }
         }

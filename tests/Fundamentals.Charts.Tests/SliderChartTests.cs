@@ -137,6 +137,20 @@ public sealed class SliderChartTests
         Assert.StartsWith("A slider sets k, in 20 steps. At 1: Line to 1. At 2: Line to 2. ", SliderChart.Of("k", Enumerable.Range(1, 20).Select(i => ($"{i}", Line((1, i))))).AltText);
 
     [Fact]
+    public void Of_DashboardsWhoseNotesNeedDifferentRoom_IsDrawn()
+    {
+        static Picture Dashboard(string note) => DashboardChart.OfRuns("Load", new("time", "s"), new DashboardRun(
+            "Shop", (new("queue", "jobs"), [new("a", [(0, 9), (9, 9)])]), (new("errors", "jobs"), [new("b", [(0, 9), (9, 9)])]))
+        {
+            Notes = [new(note, At: 5, On: "a")],
+        });
+
+        var slider = SliderChart.Of("k", ("one", Dashboard("")), ("two", Dashboard("The queue is full.")));
+
+        Assert.Contains("The queue is full.", slider.AltText);
+    }
+
+    [Fact]
     public void Of_WhatCannotBeDrawn_SaysWhy()
     {
         static string Error(params (string, Picture)[] steps) => Assert.Throws<ArgumentException>(() => SliderChart.Of("k", steps)).Message;
