@@ -43,10 +43,12 @@ public sealed class PublicApiTests
             Assert.StartsWith($"The public API differs from PublicApi.txt from {expected}.", difference, StringComparison.Ordinal);
     }
 
-    private static string[] Current(string library) =>
-        Assembly.Load(library)
-            .GeneratePublicApi(new ApiGeneratorOptions { IncludeAssemblyAttributes = false, DenyNamespacePrefixes = [] })
-            .ReplaceLineEndings("\n").TrimEnd().Split('\n');
+    private static string[] Current(string library)
+    {
+        var assembly = Assembly.Load(library);
+        var api = assembly.GeneratePublicApi(new() { IncludeAssemblyAttributes = false, DenyNamespacePrefixes = [] });
+        return [.. Forwarders.MarkIn(api.ReplaceLineEndings("\n").TrimEnd().Split('\n'), assembly)];
+    }
 
     private static string? FirstDifference(string[] listed, string[] actual)
     {
