@@ -114,7 +114,8 @@ internal static class Callouts
         { IsHarm: true } => (2 * Authored) + 1,
         { Incident: not null, Priority: < Authored } => (2 * Authored) - 1,
         { Subject: FaultSpan, Priority: 3 } => -1,
-        { Subject: Hop { IsLost: true, Carries: not null }, Priority: Notable } => (2 * Notable) + 2,
+        { Subject: Hop { IsLost: true } hop, Priority: Notable } when hop.Carries is not null || !hop.IsBetweenNodes =>
+            (2 * Notable) + 2,
         { Subject: Hop { Change.After.State.Role: "leader" or "primary" } hop, Priority: Notable }
             when hop.Change?.Before.State.Role != hop.Change?.After.State.Role => (2 * Notable) + 1,
         { Subject: Hop { IsBetweenNodes: false, Change.Before.Value: not null }, Priority: Notable } =>

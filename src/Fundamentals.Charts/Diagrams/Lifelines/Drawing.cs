@@ -17,10 +17,9 @@ internal sealed class Drawing(Scene scene, Layout layout)
     {
         var verdict = Callouts.Verdict(scene);
         var top = _canvas.Heading(title, SceneText.HowToRead(scene, layout), verdict) + 12;
-        var above = _rows.Top;
-        var below = scene.Faults.SelectMany(_rows.BoxesOf).Select(box => box.Bottom).Append(_rows.Bottom).Max();
-        foreach (var caption in layout.Captions)
-            (above, below) = (Math.Min(above, caption.Box.Top), Math.Max(below, caption.Box.Bottom));
+        var (above, below) = (_rows.Top, _rows.Bottom);
+        foreach (var box in layout.Captions.Select(caption => caption.Box).Concat(scene.Faults.SelectMany(_rows.BoxesOf)))
+            (above, below) = (Math.Min(above, box.Top), Math.Max(below, box.Bottom));
         _rows.Origin = Math.Round(top - above);
         DrawShapes();
         foreach (var caption in layout.Captions)

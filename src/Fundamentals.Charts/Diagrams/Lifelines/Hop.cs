@@ -21,7 +21,7 @@ internal sealed record Explanation(string Text, bool IsHarm)
         return new(unanswered is [] ? verdict : verdict.TrimEnd('.') + but, isBroken);
 
         bool EndsAWait(TraceEvent happened) => happened.Kind is TraceKind.Deliver
-            || (happened.Kind is TraceKind.Timeout && events.ElementAtOrDefault((int)happened.Id).Cause == happened.Id);
+            || (happened.Kind is TraceKind.Timeout && trace.Whole.After(happened).Cause == happened.Id);
     }
 }
 

@@ -11,12 +11,10 @@ internal static class SceneText
     private const string ChooseAPart = "Choose a shorter part with trace.Between(from, to).";
 
     public static string HowToRead(Scene scene, Layout layout) => (
-        (scene.Lines.SelectMany(scene.Bars)
-            .Any(held => held.Stale.Exists(stale => stale.From <= scene.To && stale.To > scene.From))
+        (scene.Lines.SelectMany(scene.Bars).SelectMany(layout.Rows.StripesOf).Any()
             && !layout.Captions.Exists(caption => caption.Lines is [OutOfDate]) ? " Stripes mean out of date." : "")
         + (scene.Hops.Exists(hop => hop.IsNoise) ? " Messages without news are left out." : "")
-        + (scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop)) ? " A line without a head is in flight." : "")
-    ).TrimStart();
+        + (scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop)) ? " A line without a head is in flight." : "")).TrimStart();
 
     /// <summary>Tells what a search's picture would have marked before its start, because it may be the only fault.</summary>
     public static IEnumerable<string> Earlier(Scene scene) =>

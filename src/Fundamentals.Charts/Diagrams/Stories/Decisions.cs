@@ -54,7 +54,7 @@ internal sealed class Decisions
     public static bool Includes(TraceEvent happened, Trace trace) =>
         happened is { Kind: TraceKind.Note, Detail: not Client.Done }
         && (trace.Nodes.Contains(happened.Node) ? happened.Cause > 0 || happened.At > TimeSpan.Zero
-            : happened.Cause > 0 && trace.Whole.Events.ElementAtOrDefault((int)happened.Id).Detail is not Client.Done);
+            : happened.Cause > 0 && trace.Whole.After(happened).Detail is not Client.Done);
 
     private void MarkResults()
     {

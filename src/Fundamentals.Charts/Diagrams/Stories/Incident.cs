@@ -39,8 +39,8 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
     {
         var fault = ((FaultChange)begin.Detail!).Fault;
         var end = EndOf(begin, whole);
-        var exempt = whole.Events.Where(happened => fault.Kind is FaultKind.Isolate && happened.Kind is TraceKind.Deliver
-                && happened.Id > begin.Id && !(end.Id > 0 && happened.Id > end.Id) && happened.Node == fault.Nodes[0])
+        var exempt = During(begin, whole).TakeWhile(_ => fault.Kind is FaultKind.Isolate)
+            .Where(happened => happened.Kind is TraceKind.Deliver && happened.Node == fault.Nodes[0])
             .Select(happened => happened.Message!.From).Except(whole.Nodes).Except(whole.Homes.Keys).ToList();
         var length = end.At > begin.At ? $" for {Code.Words(end.At - begin.At)}" : "";
         return Words.Sentence(fault).TrimEnd('.') + length + KeepsMemory(begin, whole) switch
@@ -62,14 +62,17 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
         _ => null,
     };
 
-    private static TraceEvent EndOf(TraceEvent begin, Trace whole) => whole.Events.Skip((int)begin.Id)
-        .FirstOrDefault(end => end.Detail is FaultChange change && change.Number == ((FaultChange)begin.Detail!).Number);
+    private static TraceEvent EndOf(TraceEvent begin, Trace whole) => whole.After(During(begin, whole).LastOrDefault(begin));
+
+    private static IEnumerable<TraceEvent> During(TraceEvent begin, Trace whole) =>
+        Enumerable.Range((int)begin.Id, whole.Events.Count - (int)begin.Id).Select(index => whole.Events[index])
+            .TakeWhile(happened => (happened.Detail as FaultChange)?.Number != ((FaultChange)begin.Detail!).Number);
 
     // A partition that drops nothing has no effect, and duplicates are told one by one.
     private static bool Matters(TraceEvent begin, Trace whole) => ((FaultChange)begin.Detail!).Fault.Kind switch
     {
-        FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Isolate => whole.Events.Skip((int)begin.Id)
-            .Any(happened => happened.Kind is TraceKind.Drop && Shows(happened, begin, whole)),
+        FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Isolate =>
+            During(begin, whole).Any(happened => Shows(happened, begin, whole)),
         var kind => kind is not FaultKind.Duplicate,
     };
 

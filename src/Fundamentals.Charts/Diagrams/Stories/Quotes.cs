@@ -39,6 +39,9 @@ internal static class Quotes
         yield return new("End", trace.Events is [.., var last] ? last.At : TimeSpan.Zero, EventId: 0);
     }
 
+    public static TraceEvent After(this Trace whole, TraceEvent happened) =>
+        happened.Id < whole.Events.Count ? whole.Events[(int)happened.Id] : default;
+
     /// <summary>Says whether a text equals a pattern in which <c>*</c> stands for any text.</summary>
     public static bool Matches(string pattern, string text)
     {

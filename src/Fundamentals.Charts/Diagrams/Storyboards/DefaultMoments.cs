@@ -20,9 +20,8 @@ internal static class DefaultMoments
             .Select(change => Moment(change.At, $"{change.Node} is {change.State.Role}"));
         var faults = Incident.Of(trace).ConvertAll(incident => Moment(incident.Event.At, Name(incident)));
         var decisions = Decisions.Of(trace).Take(Decisions.MaxTold).Select(note => Moment(note.At, $"{note.Node} decides"));
-        var violation = trace.Whole.Invariants?.Violation;
-        var broken = violation is null ? default(TimeSpan?) : violation.At < end ? violation.At : end;
-        List<CaptionedMoment> harm = broken is { } at ? [Moment(at, $"Now {violation!.What}")] : [];
+        List<CaptionedMoment> harm = trace.Whole.Invariants?.Violation is var (what, at, _)
+            ? [Moment(at < end ? at : end, $"Now {what}")] : [];
 
         // Several events of one instant share a panel, under the heading that comes first here.
         List<CaptionedMoment> headings =
@@ -32,7 +31,8 @@ internal static class DefaultMoments
         ];
         var times = harm.Concat(faults.Take(MaxFaults)).Concat(results).Concat(decisions).Concat(leaders).Concat(faults)
             .Select(moment => moment.At).Append(TimeSpan.Zero).Prepend(end).Distinct().Take(Storyboard.MaxMoments);
-        return [.. times.Order().Select(time => headings.First(one => one.At == time) with { IsFault = time == broken })];
+        var moments = times.Order().Select(time => headings.First(moment => moment.At == time));
+        return [.. moments.Select(moment => moment with { IsFault = harm is [var broken] && broken.At == moment.At })];
     }
 
     private static CaptionedMoment Moment(TimeSpan at, string heading) => new(at, heading, Caption: "");

@@ -113,11 +113,9 @@ public static class Storyboard
     private static void AddReasons(List<Panel> panels, Trace trace, List<Incident> untold)
     {
         var decisions = panels.Exists(panel => panel.Caption is null) ? Decisions.Of(trace) : [];
-        for (var i = 0; i < panels.Count; i++)
+        foreach (var (i, panel) in panels.Index().Where(entry => entry.Item.Caption is null).ToList())
         {
-            var (after, panel) = (i > 0 ? panels[i - 1].At : TimeSpan.MinValue, panels[i]);
-            if (panel.Caption is not null)
-                continue;
+            var after = i > 0 ? panels[i - 1].At : TimeSpan.MinValue;
             var faults = untold.Where(incident => IsSince(incident.Event)).Take(2).ToList();
             untold.RemoveAll(faults.Contains);
             var notes = decisions.Where(IsSince).Take(2).OrderBy(note => note.Id);
