@@ -25,7 +25,9 @@ public sealed class WorkspaceTests
         var (published, mine) = (PreviewNote.RemoveFrom(Book.Load(name)), Notebook(name));
 
         Assert.Equal(Sources(published, CellKind.Code), Sources(mine, CellKind.Code));
-        Assert.Equal(Sources(published, CellKind.Markdown).SelectMany(Links).Count(), Texts(name).SelectMany(Links).Count());
+        Assert.Equal(
+            Sources(published, CellKind.Markdown).SelectMany(Links).Count(link => link != "../benchmarks/README.md"),
+            Texts(name).SelectMany(Links).Count());
         var afterEachPrediction = string.Concat(Texts(name)).Split("**Predict.**").Skip(1);
         Assert.All(afterEachPrediction, text => Assert.Contains("open the explanation</summary>", text));
     }
@@ -92,6 +94,16 @@ public sealed class WorkspaceTests
 
         Assert.True(targets.Count > 500, $"Only {targets.Count} links were found.");
         Assert.All(targets, link => Assert.True(Files.ContainsKey(link.Path["/root/".Length..]), $"{link.name}: {link.Path}"));
+    }
+
+    [Fact]
+    public void Docs_IncludeTheGuides_ButNotTheContributorsPagesOrTheBenchmarks()
+    {
+        var contributing = File.ReadAllText(Path.Combine(Book.Root, "CONTRIBUTING.md"));
+
+        Assert.Contains("docs/services.md", Files.Keys);
+        Assert.Empty(Links(contributing).Select(link => link.Split('#')[0]).Intersect(Files.Keys));
+        Assert.DoesNotContain(Files.Keys, name => name.StartsWith("benchmarks/", StringComparison.Ordinal));
     }
 
     // Three libraries share one folder, where two files with the same relative path would hide each other.

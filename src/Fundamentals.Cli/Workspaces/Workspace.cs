@@ -118,6 +118,8 @@ internal sealed class Workspace(string root)
         if (change.Kind == ChangeKind.Remove)
         {
             File.Delete(target);
+            if (new FileInfo(target).Directory is { LinkTarget: null } folder && !folder.EnumerateFileSystemInfos().Any())
+                folder.Delete();
             return;
         }
 

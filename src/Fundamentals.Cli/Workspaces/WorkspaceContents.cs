@@ -17,7 +17,6 @@ internal static class WorkspaceContents
     [
         (Repository.NotebooksFolderName, "", [".ipynb", ".csx"]),
         ("docs", "docs", [".md", ".png", ".svg", ".yaml"]),
-        ("benchmarks", "benchmarks", [".md"]),
         // A learner's edited notebooks are never updated, so the sources stay at the paths that released ones link to.
         ("src/Fundamentals.Core", "src/Fundamentals", [".cs"]),
         ("src/Fundamentals.Checkers", "src/Fundamentals", [".cs"]),
@@ -34,6 +33,9 @@ internal static class WorkspaceContents
     ];
 
     private static readonly string[] SkippedNames = ["Compatibility", "runtimes", "Shop.Repaired.csproj"];
+
+    private static readonly string[] ContributorPages =
+        ["docs/architecture.md", "docs/releasing.md", "docs/testing.md", "docs/writing-a-chapter.md"];
 
     private static readonly (string Resource, string Name)[] Templates =
     [
@@ -90,7 +92,9 @@ internal static class WorkspaceContents
                let parts = Path.GetRelativePath(source, path).Split(Path.DirectorySeparatorChar)
                where folder.Extensions.Contains(Path.GetExtension(path))
                where !parts.Any(part => part.StartsWith('.') || SkippedNames.Contains(part))
-               select (path, $"{folder.To}/{string.Join('/', parts)}".TrimStart('/'));
+               let name = $"{folder.To}/{string.Join('/', parts)}".TrimStart('/')
+               where !ContributorPages.Contains(name)
+               select (path, name);
     }
 
     // This program carries SQLite for every platform, and the runtime has already picked the right folder.

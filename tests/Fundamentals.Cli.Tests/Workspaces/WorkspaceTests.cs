@@ -59,6 +59,18 @@ public sealed class WorkspaceTests : IDisposable
     }
 
     [Fact]
+    public void Update_FoldersThatLeftTheCourse_RemovesOnlyThoseWithNothingOfTheLearners()
+    {
+        Update([.. Edition(1), ("untouched/a.md", "old"), ("shared/a.md", "old")]);
+        _folder.Write("mine/shared/.notes", "my notes");
+
+        Update(Edition(1));
+
+        Assert.False(Directory.Exists(_folder["mine/untouched"]));
+        Assert.Equal("my notes", _folder.Read("mine/shared/.notes"));
+    }
+
+    [Fact]
     public void Update_NotebookThatWasOnlyOpened_RefreshesItAndKeepsACopy()
     {
         Update(Edition(1));
