@@ -37,8 +37,8 @@ switch (args)
     case ["search"]:
         SearchRates.Print();
         return;
-    case ["fault-search", var prototype, .. var chromium]:
-        await FaultSearchCosts.PrintAsync(prototype, chromium.FirstOrDefault());
+    case ["fault-search", .. var chromium]:
+        await FaultSearchCosts.PrintAsync(chromium.FirstOrDefault());
         return;
     case ["checkers"]:
         CheckCosts.Print();
@@ -66,9 +66,6 @@ switch (args)
         return;
     case [ChallengeCosts.ChildCommand, var notebook, var index]:
         await ChallengeCosts.PrintOneAsync(notebook, int.Parse(index, CultureInfo.InvariantCulture));
-        return;
-    case ["recording"]:
-        RecordingCosts.Print();
         return;
     case ["diagrams"]:
         await DiagramCosts.PrintNativeAsync();

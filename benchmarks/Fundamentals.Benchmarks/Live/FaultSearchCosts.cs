@@ -2,55 +2,35 @@ using Fundamentals.Notebooks.Session;
 
 namespace Fundamentals.Benchmarks.Live;
 
-/// <summary>Times a passing fault search of each design, beside a prototype's search of the same design.</summary>
+/// <summary>Times a passing fault search of each design in the tests, as a notebook cell.</summary>
 internal static class FaultSearchCosts
 {
     private const string Setup = "#!import \"setup.csx\"";
 
-    // Each design's file in the prototype's folder, and its call with {0} for whether it's fixed.
-    private static readonly (string File, string Call)[] Designs =
+    // The failing search comes first, and so takes the cost of starting up.
+    private static readonly string[] Searches =
     [
-        ("checkout.csx", "RunOrder(sim, {0} ? \"void\" : \"status\")"),
-        ("examples/early-webhook.csx", "EarlyWebhook(sim, {0})"),
-        ("examples/job-runs-twice.csx", "RunCluster(sim, {0})"),
-        ("examples/lock-release.csx", "LockRelease(sim, {0})"),
-        ("examples/mail-sent-twice.csx", "RunEndpoint(sim, hasKey: {0})"),
+        """if (FaultSearch.Run(sim => Run(sim, false)).Failure is null) throw new Exception("It missed the bug.");""",
+        """if (FaultSearch.Run(sim => Run(sim, true)).Failure is { } failure) throw new Exception(failure);""",
     ];
 
-    /// <summary>Measures and prints. Throws unless both searches find each bug and pass its fix.</summary>
-    /// <param name="prototype">The folder with the prototype's services.csx and its designs.</param>
+    /// <summary>Measures and prints. Throws unless the search finds each bug and passes its fix.</summary>
     /// <param name="chromium">The browser's program, or null to measure natively.</param>
-    public static async Task PrintAsync(string prototype, string? chromium)
+    public static async Task PrintAsync(string? chromium)
     {
         var (designs, notebooks) = (Path.GetFullPath("tests/Chapters.Tests/Designs"), Path.GetFullPath("notebooks"));
-        prototype = Path.GetFullPath(prototype);
         await using var browser = chromium is null ? null : await LiveCosts.LaunchAsync(chromium);
-        Console.WriteLine("| Design | Prototype, CPU s | Library, CPU s | Ratio |\n|---|--:|--:|--:|");
-        foreach (var (file, call) in Designs)
+        Console.WriteLine("| Design | CPU s |\n|---|--:|");
+        foreach (var file in Directory.GetFiles(designs, "*.csx").Order(StringComparer.Ordinal))
         {
-            var design = await File.ReadAllTextAsync(Path.Combine(designs, Path.GetFileName(file)));
-            var ours = await TimeLastAsync([Setup, design, .. Searches("FaultSearch", "Run(sim, {0})")]);
-            var theirs = await TimeLastAsync(
-                [Setup, Read(prototype, "services.csx"), Read(prototype, file), .. Searches("AimedSearch", call)]);
-            Console.WriteLine($"| {Path.GetFileNameWithoutExtension(file)} | {theirs:F2} | {ours:F2} | {theirs / ours:F1} |");
+            var seconds = await TimeLastAsync([Setup, await File.ReadAllTextAsync(file), .. Searches]);
+            Console.WriteLine($"| {Path.GetFileNameWithoutExtension(file)} | {seconds:F2} |");
         }
 
         async Task<double> TimeLastAsync(string[] cells) => browser is null
             ? await TimeLastNativelyAsync(cells, notebooks)
             : (await browser.TimeEachAsync(cells))[^1].Processor;
     }
-
-    // The failing search comes first, and so takes the cost of starting up.
-    private static string[] Searches(string search, string call) =>
-    [
-        $"if ({search}.Run(sim => {call.Replace("{0}", "false")}).Failure is null) throw new Exception(\"It missed the bug.\");",
-        $"if ({search}.Run(sim => {call.Replace("{0}", "true")}).Failure is {{ }} failure) throw new Exception(failure);",
-    ];
-
-    // The library's own methods would hide the prototype's extension methods of the same names.
-    private static string Read(string folder, string file) => File.ReadAllText(Path.Combine(folder, file))
-        .Split("// The searches.")[0].Replace("#!import", "//")
-        .Replace("AddService(", "AddPrototypeService(").Replace("AddDurableService(", "AddDurablePrototypeService(");
 
     private static async Task<double> TimeLastNativelyAsync(string[] cells, string folder)
     {
