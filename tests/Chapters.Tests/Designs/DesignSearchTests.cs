@@ -31,21 +31,6 @@ public sealed class DesignSearchTests
         Assert.StartsWith("No failure", await session.TextOfAsync("Console.Write(FaultSearch.Run(sim => Run(sim, true)));"));
     }
 
-    [Fact]
-    [Trait("Runs", "InCi")]
-    public async Task ManualsExample_FailsAndPassesAsItSays()
-    {
-        var page = File.ReadAllText(Path.Combine(Book.Root, "docs", "services.md")).ReplaceLineEndings("\n");
-        using var session = await StartAsync(page.Split("```csharp\n")[1].Split("```")[0]);
-
-        var text = await session.TextOfAsync("""
-            Console.WriteLine(FaultSearch.Run(sim => Shop(sim, usesKey: false)));
-            Console.WriteLine(FaultSearch.Run(sim => Shop(sim, usesKey: true)));
-            """);
-
-        Assert.Matches("(?s)one fault:.*from bank to api is lost.*No failure", text);
-    }
-
     private static async Task<CSharpSession> StartAsync(string design)
     {
         var session = new CSharpSession(new() { WorkingDirectory = Book.FolderOf("17-design.ipynb") });

@@ -4,11 +4,6 @@ namespace Chapters.Tests.Documents;
 
 public sealed class ReadmeTests
 {
-    [Fact]
-    public void Scenario_IsACellOfTheCourse() => Assert.Contains(
-        $"```csharp\n{Advice.ReaderSession.SourceOf("02-cap.ipynb", "available-run")}\n```",
-        File.ReadAllText(Path.Combine(Book.Root, "README.md")));
-
     [Theory]
     [MemberData(nameof(Book.Labs), MemberType = typeof(Book))]
     public void LabTable_MentionsNuGet_ExactlyForLabsThatDownloadPackages(string lab)

@@ -1,6 +1,7 @@
 using System.IO.Compression;
 using System.Text;
 using System.Xml.Linq;
+using Chapters.Tests.Documents;
 
 namespace Chapters.Tests.Packaging;
 
@@ -71,32 +72,20 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
         File.Copy(Path.Combine(Book.Root, "tests", "Chapters.Tests", "Packaging", "UserTests.cs.txt"), _folder["UserTests.cs"]);
         var xunit = XDocument.Load(Path.Combine(Book.Root, "Directory.Packages.props")).Descendants("PackageVersion")
             .Single(package => package.Attribute("Include")!.Value == "xunit.v3").Attribute("Version")!.Value;
-        var cache = Environment.GetEnvironmentVariable("NUGET_PACKAGES")
-            ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
-        // A package folder of its own keeps this build of our packages out of the machine's cache.
-        _folder.Write("Shop.Tests.csproj", $"""
-            <Project Sdk="Microsoft.NET.Sdk">
-              <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
-                <OutputType>Exe</OutputType>
-                <ImplicitUsings>enable</ImplicitUsings>
-                <TreatWarningsAsErrors>true</TreatWarningsAsErrors>
-                <RestoreAdditionalProjectSources>{tool.Feed}</RestoreAdditionalProjectSources>
-                <RestorePackagesPath>{_folder["obj/packages"]}</RestorePackagesPath>
-                <RestoreAdditionalProjectFallbackFolders>{cache}</RestoreAdditionalProjectFallbackFolders>
-              </PropertyGroup>
-              <ItemGroup>
-                <PackageReference Include="xunit.v3" Version="{xunit}" />
-                <PackageReference Include="Fundamentals;Fundamentals.Charts;Fundamentals.Labs" Version="{Version}" />
-              </ItemGroup>
-            </Project>
+        _folder.Write("Checkout.cs", Listings.ModelingGuide.Edited(diffs: 3));
+        _folder.Write("CheckoutTests.cs", Listings.ModelingGuide.Code[^1] // With the guide's advice for xUnit v3.
+            .Replace("(Checkout.Run)", "(Checkout.Run, cancellationToken: TestContext.Current.CancellationToken)"));
+        WriteProject($"""
+            <PackageReference Include="xunit.v3" Version="{xunit}" />
+            <PackageReference Include="Fundamentals.Charts;Fundamentals.Labs" Version="{Version}" />
+            <Using Include="Xunit" />
             """);
 
         using var run = new ProgramRun("dotnet", ["test"], _folder.Path, ("FUNDAMENTALS_ABSENT", "redis-server"));
         var (exitCode, output, error) = await run.EndAsync();
 
         Assert.True(exitCode == 0, output + error);
-        Assert.Contains("succeeded: 2", output);
+        Assert.Contains("succeeded: 3", output);
 
         _folder.Write("Mistake.cs", "class Mistake { DateTime Stamp(Fundamentals.Simulator.Client c) => DateTime.Now; }");
         using var build = new ProgramRun("dotnet", ["build", "--no-restore"], _folder.Path);
@@ -105,7 +94,42 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
         Assert.Contains("error SIM001: DateTime.Now runs on the wall clock", buildOutput);
     }
 
+    [Fact]
+    public async Task ReadmesExample_InAConsoleProject_PrintsTheOutputShown()
+    {
+        await tool.ReadyAsync();
+        _folder.Write("Program.cs", Listings.Readme.Code.Single());
+        WriteProject();
+
+        using var run = new ProgramRun("dotnet", ["run"], _folder.Path);
+        var (exitCode, output, error) = await run.EndAsync();
+
+        Assert.True(exitCode == 0, output + error);
+        Assert.EndsWith(Listings.Readme.Text[0], output.ReplaceLineEndings("\n"));
+    }
+
     public void Dispose() => _folder.Dispose();
+
+    // A package folder of its own keeps this build of our packages out of the machine's cache.
+    private void WriteProject(string items = "")
+    {
+        var cache = Environment.GetEnvironmentVariable("NUGET_PACKAGES")
+            ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
+        _folder.Write("Mine.csproj", $"""
+            <Project Sdk="Microsoft.NET.Sdk">
+              <PropertyGroup>
+                <TargetFramework>net10.0</TargetFramework>
+                <OutputType>Exe</OutputType>
+                <ImplicitUsings>enable</ImplicitUsings>
+                <TreatWarningsAsErrors>true</TreatWarningsAsErrors>
+                <RestorePackagesPath>{_folder["obj/packages"]}</RestorePackagesPath>
+                <RestoreAdditionalProjectFallbackFolders>{cache}</RestoreAdditionalProjectFallbackFolders>
+              </PropertyGroup>
+              {Listings.ModelingGuide.ProjectSettings.Replace("CLONE/artifacts/packages", tool.Feed)}
+              <ItemGroup>{items}</ItemGroup>
+            </Project>
+            """);
+    }
 
     // A .pack file holds the browser engine's libraries.
     private static List<(string Name, byte[] Content)> Unpack(string name, byte[] content)

@@ -1,0 +1,86 @@
+using System.Xml.Linq;
+using Chapters.Tests.Determinism;
+using Fundamentals.Faults;
+using Fundamentals.Notebooks.Session;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+
+namespace Chapters.Tests.Documents;
+
+/// <summary>The listings of the README and the modeling guide. PackageTests builds them with the real package.</summary>
+public sealed class ExampleTests
+{
+    private const string Xunit = """
+        class FactAttribute : Attribute;
+        static class Assert { public static void True(bool isTrue, string _) => Console.Write(isTrue ? "passes" : "fails"); }
+        """;
+
+    private static readonly Listings Guide = Listings.ModelingGuide;
+
+    [Fact]
+    public void Readme_AsAProgram_CompilesWithOnlyThePackagesCore()
+    {
+        var runtime = Path.GetDirectoryName(typeof(object).Assembly.Location)!;
+        var references = ((string)AppContext.GetData("TRUSTED_PLATFORM_ASSEMBLIES")!).Split(Path.PathSeparator)
+            .Where(path => Path.GetDirectoryName(path) == runtime)
+            .Append(typeof(FaultSearch).Assembly.Location)
+            .Select(path => MetadataReference.CreateFromFile(path));
+        string[] files = ["global using System;", Listings.Readme.Code.Single()];
+
+        var program = CSharpCompilation.Create("Example", files.Select(file => CSharpSyntaxTree.ParseText(file)), references);
+
+        Assert.Empty(program.GetDiagnostics(TestContext.Current.CancellationToken));
+    }
+
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public async Task Readme_InANewNotebook_PrintsTheOutputShownAndDrawsTheRun()
+    {
+        using var session = await StartAsync();
+
+        var output = await session.TextOfAsync(Listings.Readme.Code.Single());
+
+        Assert.Equal(Listings.Readme.Text[0], output.ReplaceLineEndings("\n"));
+        Assert.Contains("Ann is charged twice", await session.TextOfAsync("Console.Write(Lifelines.Of(search));"));
+    }
+
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public async Task ModelingGuide_StepByStep_FindsBothBugsAndThenPasses()
+    {
+        var (withoutFaults, search, test) = (Guide.Code[1], Guide.Code[2], Guide.Code[3]);
+        using var session = await StartAsync(Xunit, Guide.Code[0], withoutFaults);
+
+        Assert.Equal("", await session.TextOfAsync("Console.Write(sim.Violation);"));
+        Assert.Equal($"{Guide.Text[0]}fails", await SearchAndTestAsync(Guide.Code[0]));
+        Assert.Equal($"{Guide.Text[1]}fails", await SearchAndTestAsync(Guide.Edited(diffs: 2)));
+        Assert.Matches("(?s)^No failure.*passes$", await SearchAndTestAsync(Guide.Edited(diffs: 3)));
+
+        async Task<string> SearchAndTestAsync(string design)
+        {
+            await RunAsync(session, design, search, test);
+            var text = await session.TextOfAsync(
+                "Console.WriteLine(search); new CheckoutTests().Checkout_UnderFaults_ShipsEachOrderOnce();");
+            return text.ReplaceLineEndings("\n");
+        }
+    }
+
+    [Fact]
+    public void ModelingGuide_ReferencesTheCurrentPackage() => Assert.Equal(
+        typeof(FaultSearch).Assembly.GetName().Version!.ToString(3),
+        XElement.Parse($"<Project>{Guide.ProjectSettings}</Project>").Descendants("PackageReference").Single()
+            .Attribute("Version")!.Value);
+
+    private static async Task<CSharpSession> StartAsync(params string[] cells)
+    {
+        var session = new CSharpSession(new() { WorkingDirectory = Book.FolderOf("00-start-here.ipynb") });
+        await RunAsync(session, ["#!import \"setup.csx\"", .. cells]);
+        return session;
+    }
+
+    private static async Task RunAsync(CSharpSession session, params string[] cells)
+    {
+        foreach (var cell in cells)
+            Assert.Equal("", await session.TextOfAsync(cell));
+    }
+}
