@@ -151,6 +151,10 @@ internal sealed class Canvas(double width)
         _shapes.Append(Invariant, $" rx=\"{Exact(radius)}\" {Fill(fill)}{(line is null ? "" : Stroke(line, 1.2, isDashed))}/>\n");
     }
 
+    public void Outline(Box box, Ink ink, double radius) => _shapes
+        .Append(Invariant, $"<rect x=\"{Px(box.Left)}\" y=\"{Px(box.Top)}\" width=\"{Px(box.Width)}\"")
+        .Append(Invariant, $" height=\"{Px(box.Height)}\" rx=\"{Exact(radius)}\" fill=\"none\"{Stroke(ink, 2.5, false)}/>\n");
+
     public void Line(Spot from, Spot to, Ink ink, double thickness = 1, bool isDashed = false) => _shapes.Append(
         Invariant,
         $"<path d=\"M{Px(from.X)} {Px(from.Y)}L{Px(to.X)} {Px(to.Y)}\"{Stroke(ink, thickness, isDashed)}/>\n");

@@ -12,6 +12,7 @@ public static class CaseDiagram
     private const double RowGap = 58;
     private const double ValueHeight = 26;
     private const double TextHeight = 18;
+    private const double LoopLabelHeight = 34;
     private const int MaxSentenceLength = 300;
 
     /// <summary>Draws the cases. A row has the same height in both, so that they're easy to compare.</summary>
@@ -47,6 +48,7 @@ public static class CaseDiagram
         one.Heading.Length > 0 ? $"{one.Heading}:" : "",
         .. one.Boxes.Select(box => box.Name
             + (box.Note.Length > 0 ? $" ({box.Note})" : "")
+            + (box.Groups.Count > 0 ? $" (in {string.Join(" and ", box.Groups)})" : "")
             + (box.Values.Count > 0 ? $" holds {string.Join(", ", box.Values)}" : "")
             + (box.Result.Length > 0 ? $": {box.Result}." : ".")),
         .. one.Arrows.Select(arrow => $"{arrow.From} → {arrow.To}{(arrow.Label is null ? "" : $": {arrow.Label}")}."),
@@ -67,16 +69,19 @@ public static class CaseDiagram
         private readonly double _panelWidth;
         private readonly double _boxWidth;
         private readonly double _captionTop;
+        private readonly double _inset;
 
         public Layout(Canvas canvas, IReadOnlyList<DiagramCase> cases, double top)
         {
             (_canvas, _top) = (canvas, top);
             _panelWidth = ((canvas.Width - (2 * Canvas.Margin) + Gap) / cases.Count) - Gap;
             var boxes = cases.SelectMany(one => one.Boxes).ToList();
+            var loopRoom = boxes.Exists(box => box.Groups.Count > 0) ? LoopLabelHeight : 0;
+            _inset = loopRoom > 0 ? 2 * Padding : Padding;
             var fullestRow = cases.SelectMany(one => one.Boxes.CountBy(box => box.Row)).Max(row => row.Value);
             _boxWidth = Math.Min(boxes.Max(WidthOf), ((InnerWidth + 8) / fullestRow) - 8);
 
-            var y = top + (cases.Any(one => one.Heading.Length > 0) ? 38 : Padding);
+            var y = top + loopRoom + (cases.Any(one => one.Heading.Length > 0) ? 38 : Padding);
             y += cases.Any(one => one.PartitionedRow == boxes.Min(box => box.Row)) ? TextHeight : 0; // For its label.
             foreach (var row in boxes.GroupBy(box => box.Row).OrderBy(row => row.Key))
             {
@@ -84,19 +89,19 @@ public static class CaseDiagram
                 y += _rows[row.Key].Height + RowGap;
             }
 
-            _captionTop = y - RowGap + Padding;
+            _captionTop = y - RowGap + Padding + loopRoom;
             var captionLines = cases.Max(one => Font.Body.Wrap(Clean(one.Caption), InnerWidth).Count);
             Bottom = _captionTop + (captionLines == 0 ? 0 : (captionLines * Font.Body.LineHeight) + Padding);
         }
 
         public double Bottom { get; }
 
-        private double InnerWidth => _panelWidth - (2 * Padding);
+        private double InnerWidth => _panelWidth - (2 * _inset);
 
         public void Draw(DiagramCase one, int column)
         {
             var panel = new Box(Canvas.Margin + (column * (_panelWidth + Gap)), _top, _panelWidth, Bottom - _top);
-            var left = panel.Left + Padding;
+            var left = panel.Left + _inset;
             _canvas.Panel(panel);
             _canvas.Rectangle(panel, Ink.Paper, one.IsFailure ? Hue.Fault.Line : Ink.Faint, radius: 8);
             Label(new(panel.Middle().X, _top + 19), one.Heading, Font.Name, InnerWidth);
@@ -106,12 +111,25 @@ public static class CaseDiagram
             Box PlaceOf(CaseBox box) => new(
                 left + (box.X * (InnerWidth - _boxWidth)), _rows[box.Row].Top, _boxWidth, _rows[box.Row].Height);
             Box Find(string name) => PlaceOf(one.Boxes.First(box => box.Name == name));
+            foreach (var (index, group) in one.Boxes.SelectMany(box => box.Groups).Distinct().Take(2).Index())
+                DrawLoop(group, [.. one.Boxes.Where(box => box.Groups.Contains(group)).Select(PlaceOf)], isAbove: index == 0);
             foreach (var box in one.Boxes)
                 DrawBox(box, PlaceOf(box));
             foreach (var arrow in one.Arrows)
                 DrawArrow(Find(arrow.From), Find(arrow.To), arrow.Label);
             var ink = one.IsFailure ? Hue.Fault.Line : Ink.Text;
             _canvas.Paragraph(new(left, _captionTop), InnerWidth, Clean(one.Caption), Font.Body, ink);
+        }
+
+        // One loop reaches up for its label and the other down, so that both outlines show where they overlap.
+        private void DrawLoop(CaseValue group, List<Box> members, bool isAbove)
+        {
+            var (left, right) = (members.Min(box => box.Left) - Padding, members.Max(box => box.Right) + Padding);
+            var top = members.Min(box => box.Top) - (isAbove ? LoopLabelHeight : Padding);
+            var bottom = members.Max(box => box.Bottom) + (isAbove ? Padding : LoopLabelHeight);
+            var (ink, loop) = (Hue.OfVersion(group.Color).Line, new Box(left, top, right - left, bottom - top));
+            _canvas.Outline(loop, ink, radius: 16);
+            Label(new(loop.Middle().X, isAbove ? top + 13 : bottom - 13), group.Text, Font.Name, loop.Width, ink);
         }
 
         private void DrawPartition(Box band)

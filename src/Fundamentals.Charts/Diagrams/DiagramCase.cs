@@ -29,6 +29,9 @@ public sealed record CaseBox(string Name, double X, int Row, params IReadOnlyLis
     /// <summary>Gets a few bold words to go below the values, such as their total. Default: empty.</summary>
     public string Result { get; init; } = "";
 
+    /// <summary>Gets the groups that it's in. A labeled loop surrounds each of a case's first two. Default: none.</summary>
+    public IReadOnlyList<CaseValue> Groups { get; init; } = [];
+
     /// <summary>Gets a value indicating whether the box is red. Default: false.</summary>
     public bool IsFaulty { get; init; }
 }

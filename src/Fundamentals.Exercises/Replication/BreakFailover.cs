@@ -9,7 +9,7 @@ internal static class BreakFailover
 {
     private const string Lamp = "Ann's lamp";
     private const string IsConfirmed = "sees “Confirmed”";
-    private const string ConfirmsAlone = "confirms alone";
+    private const string ConfirmsAlone = "no follower has responded in 1 s, so it confirms alone";
 
     private static readonly string[] Replicas = ["East 1", "East 2", "West"];
 
@@ -96,6 +96,10 @@ internal static class BreakFailover
                 node.Note(ConfirmsAlone);
                 Confirm(node);
             }
+            else if (_waiting is not null)
+            {
+                node.Note("no follower has responded in 1 s, and its lease has expired");
+            }
         }
 
         public void Receive(INode node, Message message)
@@ -160,6 +164,8 @@ internal static class BreakFailover
             if (_primary is null && _hasOrder.Count >= 2)
             {
                 _primary = _hasOrder.MaxBy(report => report.Value).Key;
+                node.Note($"{_hasOrder.Count} replicas respond, {_hasOrder.Count(report => report.Value)} with the "
+                    + $"order, so it promotes {_primary}");
                 node.Send(_primary, new Promote(_epoch));
                 WaitForHeartbeat(node);
                 return;

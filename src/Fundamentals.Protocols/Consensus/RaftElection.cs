@@ -97,7 +97,9 @@ internal sealed class RaftElection(RaftNode node)
         // A pre-vote isn't binding, so it ignores votedFor. If an earlier vote could block it, the only node whose log
         // can win might never learn that the term is taken.
         var votedFor = isNewTerm || request.IsPreVote ? null : node.Disk.VotedFor;
-        if (!node.Rules.MayVote(votedFor, message.From, request.LastLog, node.Log.Last))
+        var mayVote = node.Rules.MayVote(votedFor, message.From, request.LastLog, node.Log.Last);
+        NoteObjection(message.From, request, votedFor, mayVote);
+        if (!mayVote)
             return;
         if (!request.IsPreVote)
         {
@@ -106,5 +108,16 @@ internal sealed class RaftElection(RaftNode node)
         }
 
         node.Reply(message, new VoteGranted());
+    }
+
+    // Only a broken rule votes despite an objection.
+    private void NoteObjection(string candidate, RequestVote request, string? votedFor, bool mayVote)
+    {
+        var objection = votedFor is not null && votedFor != candidate ? $"it has voted for {votedFor}"
+            : request.LastLog < node.Log.Last ? "its own log is newer"
+            : null;
+        var (verb, conjunction) = mayVote ? ("votes for", "although") : ("refuses", "because");
+        if (objection is not null)
+            node.Node.Note($"{verb} {candidate}, {conjunction} {objection}");
     }
 }

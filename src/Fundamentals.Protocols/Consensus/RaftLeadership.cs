@@ -30,8 +30,10 @@ internal sealed class RaftLeadership(RaftNode node)
         var beat = StartHeartbeatRound();
         node.After(node.Options.MaxElectionTimeout, "check quorum", () =>
         {
-            if (!_hasSteppedDown && ConfirmedBeat < beat)
-                node.BecomeFollower(node.CurrentTerm);
+            if (_hasSteppedDown || ConfirmedBeat >= beat)
+                return;
+            node.Node.Note("steps down, because no majority has answered its heartbeat");
+            node.BecomeFollower(node.CurrentTerm);
         });
 
         // The lease starts at the send, not at the responses, because followers may receive the heartbeat immediately.

@@ -167,6 +167,8 @@ public partial class RaftNode : Protocol, IHasState
     {
         if (term > CurrentTerm)
         {
+            if (IsLeader)
+                Node.Note($"steps down, because term {term} is newer than {CurrentTerm}");
             Disk.SaveTermAndVote(term, null);
             _election.CancelVoteRequests();
         }

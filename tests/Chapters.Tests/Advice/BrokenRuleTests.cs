@@ -27,19 +27,19 @@ public static class BrokenRuleTests
 
         // The other cases need the cells that build on the monitor to follow its new declaration.
         private const string Monitors = "monitor careful-monitor count-losses";
-        private const string CarefulLosesAll = "careful monitor.*100 lost";
+        private const string CarefulLosesAll = "careful monitor, 100 lost";
 
         [Theory]
-        [InlineData("replica coast-cut-off", ">= SyncFollowers", ">= 0", "Wait for both.*100 lost")]
-        [InlineData("replica coast-cut-off", "message.Epoch < Epoch", "false", "Asynchronous.*88 lost")]
+        [InlineData("replica coast-cut-off", ">= SyncFollowers", ">= 0", "Wait for both, 100 lost")]
+        [InlineData("replica coast-cut-off", "message.Epoch < Epoch", "false", "Asynchronous, 88 lost")]
         [InlineData($"{Monitors} coast-cut-off", "MaxBy", "MinBy", CarefulLosesAll)]
         [InlineData($"careful-monitor {Compare}", ".DistinctBy(response => response.Replica)", "", CarefulLosesAll)]
-        [InlineData($"careful-monitor {Compare}", ">= 2", ">= 1", CarefulLosesAll)]
-        [InlineData($"leased-replica {Compare}", "Node?.Now < LeaseExpiry", "true", "With a lease.*100 lost")]
-        [InlineData($"leased-replica {Compare}", "sentAt + ", "Node.Now + ", "With a lease.*10 lost")]
+        [InlineData($"careful-monitor {Compare}", "quorum = 2", "quorum = 1", CarefulLosesAll)]
+        [InlineData($"leased-replica {Compare}", "Node?.Now < LeaseExpiry", "true", "With a lease, 100 lost")]
+        [InlineData($"leased-replica {Compare}", "sentAt + ", "Node.Now + ", "With a lease, 10 lost")]
         [InlineData($"{Monitors} lease-picture draw-lease", "1200.", "500.", "broken: two replicas hold a lease")]
         [InlineData($"{Monitors} draw-failover split-brain", "1200.", "3000.", "Invariant holds")]
-        [InlineData("fenced pause-length", "save.Token >= HighestToken", "true", "final status is “ship it”")]
+        [InlineData("fenced pause-length", "token < HighestToken", "false", "final status is “ship it”")]
         [InlineData("merkle-hash merkle-tree", "\"book\", \"rug\", \"empty\"", "\"empty\", \"rug\", \"lamp\"", "3 and 4 match")]
         public Task Experiment_WithARuleBroken_ShowsIt(string cells, string rule, string broken, string result) =>
             AssertOnlyTheEditShowsAsync(chapter, cells, rule, broken, result);
@@ -55,9 +55,9 @@ public static class BrokenRuleTests
 
         [Theory]
         [InlineData(Election, "=> VotedFor is null", "=> true", TwoLeaders)]
-        [InlineData(Election, "Voters.Count >= Majority", "Voters.Count >= 1", TwoLeaders)]
-        [InlineData(Election, "Voters.Count >= Majority", "Voters.Count >= 3", "has elected nobody")]
-        [InlineData("electing-server log-server two-leaders", "message.Term < Term", "false", "In the end.*Tokyo: leader")]
+        [InlineData(Election, "Votes.Count >= Majority", "Votes.Count >= 1", TwoLeaders)]
+        [InlineData(Election, "Votes.Count >= Majority", "Votes.Count >= 3", "has elected nobody")]
+        [InlineData("electing-server log-server two-leaders", "message.Term < Term", "false", "Paris steps down")]
         [InlineData($"electing-server log-server {Nights}", "(\"follower\", message", "(Role, message", BadNights)]
         [InlineData($"log-server {Nights}", "copies >= Majority", "copies >= 1", BadNights)]
         [InlineData($"log-server {Nights}", "message.LastEntry > LastEntry", "true", BadNights)]
@@ -65,7 +65,7 @@ public static class BrokenRuleTests
         [InlineData($"log-server {Nights}", "OnCommand(\"no-op\")", "SendHeartbeat()", BadNights)]
         [InlineData(Nights, "VotedFor is null && ", "", BadNights)]
         [InlineData("raft-server", " && request.LastEntry >= LastEntry", "", "Job B gets the lock")]
-        [InlineData("token-check release-delay", "release.Token != state.Token", "false", "both jobs send invoices")]
+        [InlineData("token-check release-delay", "release.Token != state.Token", "false", "Two jobs send invoices")]
         public Task Experiment_WithARuleBroken_ShowsIt(string cells, string rule, string broken, string result) =>
             AssertOnlyTheEditShowsAsync(chapter, cells, rule, broken, result);
     }

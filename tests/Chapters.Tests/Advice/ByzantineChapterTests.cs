@@ -69,6 +69,24 @@ public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
         })
         """));
 
+    // From one order to a payment file. The damage is a burst of up to 64 random bytes, or a lost tail.
+    [Theory]
+    [InlineData(9)]
+    [InlineData(1_000_000)]
+    public async Task Envelope_SmallOrLargeAndDamaged_DoesNotOpen(int length) => Assert.Equal("0", await chapter.RunAsync($$"""
+        var (noise, file) = (new Random(1), new byte[{{length}}]);
+        noise.NextBytes(file);
+        var sealedFile = Envelope.Seal(file);
+        Enumerable.Range(0, 200).Count(trial =>
+        {
+            var at = noise.Next(file.Length);
+            var damaged = trial % 2 == 0 ? file[..at] : file[..];
+            noise.NextBytes(damaged.AsSpan(at, Math.Min(64, damaged.Length - at)));
+            try { return !(sealedFile with { Payload = damaged }).Open().SequenceEqual(file); }
+            catch (InvalidDataException) { return false; }
+        })
+        """));
+
     public sealed class Chapter() : ReaderSession("09-byzantine.ipynb")
     {
         public override async ValueTask InitializeAsync()
@@ -106,7 +124,8 @@ public sealed class ByzantineBrokenRuleTests(ByzantineChapterTests.Chapter chapt
         await chapter.RunAsync(chapter.Source("lieutenant").Replace("> senderCount", ">= senderCount", StringComparison.Ordinal));
         await chapter.RunCellsAsync("draw-battle", "battle", "four-lies");
 
-        var shown = await chapter.MoveAsync(("Tom is there", "off"), ("Traitor tells Bob", "attack"));
+        var shown = await chapter.MoveAsync(
+            ("Tom is there", "off"), ("Traitor tells Bob", "attack"), ("A loyal commander orders", "retreat"));
 
         Assert.Contains("Validity is violated", shown.Text);
     }

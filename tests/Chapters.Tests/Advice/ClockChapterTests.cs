@@ -135,6 +135,42 @@ public sealed class ClockChapterTests(ClockChapterTests.Chapter chapter) : IClas
             faulty.Price
             """));
 
+    // The fast clock is in each city in turn, because a tie goes to the city whose name sorts last.
+    [Theory]
+    [InlineData(13, "5 €")]
+    [InlineData(14, "5 €, 500 €")]
+    [InlineData(15, "500 €")]
+    public async Task CommitWait_WithClocks7MsOff_SavesTheFixOnlyAboveTwiceThat(int waitMs, string prices) =>
+        Assert.Equal(prices, await chapter.RunAsync($$"""
+            string RunWithWait(string fast, string slow)
+            {
+                var waiting = BuildShop((city, clock) => new WallClockReplica(city, clock));
+                waiting.Sim.Faults.Skew(fast, 7.Milliseconds);
+                waiting.Sim.Faults.Skew(slow, -7.Milliseconds);
+                waiting.Submit(typo with { City = fast }, fix with { City = slow, AtMs = typo.AtMs + {{waitMs}} });
+                waiting.Sim.RunFor(1.Seconds);
+                return waiting.Price;
+            }
+
+            string[] endings = [RunWithWait("Washington", "Frankfurt"), RunWithWait("Frankfurt", "Washington")];
+            string.Join(", ", endings.Distinct())
+            """));
+
+    [Fact]
+    public async Task Picture_MessageIsLost_ShowsTheLossInsteadOfBlamingConcurrency()
+    {
+        var shown = await chapter.RunAsync("""
+            var lossy = BuildShop((city, _) => new VectorReplica(cities.IndexOf(city)));
+            lossy.Sim.Network.Install(m => m is { From: "Washington", To: "Tokyo" } ? DeliveryDecision.Drop("lost") : null);
+            lossy.Submit(typo, fix, sale);
+            lossy.Sim.RunFor(2.Seconds);
+            Draw(lossy)
+            """);
+
+        Assert.Matches("from Washington to Tokyo is lost", shown);
+        Assert.DoesNotContain("concurrent", shown);
+    }
+
     // The steps of CockroachDB's TestHLClock (2014), without the one that it rejects as too far ahead.
     [Fact]
     public async Task HybridReplica_CockroachSteps_GivesThePublishedStamps() =>
@@ -182,7 +218,7 @@ public sealed class ClockChapterTests(ClockChapterTests.Chapter chapter) : IClas
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "price", "replay", "wall-replica", "price-server", "edits", "cached-price",
+                "setup", "price", "replay", "draw-shop", "wall-replica", "price-server", "edits", "cached-price",
                 "draw-ages", "story-events", "lamport-replica", "vector-compare", "vector-replica", "sibling-store",
                 "hybrid-replica");
             await RunAsync(string.Join('\n', UnstagedFaults.Cell, UnstagedRuns));

@@ -42,8 +42,8 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
                 && server.CommitIndex <= server.Log.Length
                 && server.Log.Take(server.CommitIndex).Index()
                     .All(slot => committed.TryAdd(slot.Index, slot.Item) || (object)committed[slot.Index] == slot.Item);
-            sim.RunWhile(() => servers.All(IsSafe) && sim.Now < 4.Seconds);
-            return !servers.All(IsSafe);
+            sim.RunWhile(() => servers.All(IsSafe) && !HasLostACommit(servers) && sim.Now < 4.Seconds);
+            return !servers.All(IsSafe) || HasLostACommit(servers);
         }
 
         bool StaysDown(Unstaged faults)
@@ -79,6 +79,35 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
             return invoices.JobsOverlap;
         }
 
+        // Returns how long commits stop after the leader and some followers crash, or null if they don't resume.
+        double? MeasureOutageMs(int seed, int size, int crashes, int commandsPerSecond, int latencyMs = 10)
+        {
+            var (three, link) = (cities, new LinkOptions { Latency = latencyMs.Milliseconds });
+            var sim = new Simulation((ulong)seed, new() { Link = link, Trace = false });
+            cities = [.. Enumerable.Range(1, size).Select(i => $"server {i}")];
+            var servers = AddServers<RaftServer>(sim, Apply, timeoutsMs: []);
+            cities = three;
+            ServerBase GetLeader() => servers.MaxBy(server => (server.Role == "leader", server.Term))!;
+            sim.AddClient("Job A", async job =>
+            {
+                for (; ; await job.Delay(1.Seconds / commandsPerSecond))
+                    job.Send(GetLeader().Name, new Acquire(job.Name));
+            });
+            sim.RunUntil(1.Seconds);
+            var term = GetLeader().Term;
+            foreach (var server in servers.OrderBy(server => server != GetLeader()).Take(crashes))
+                sim.Faults.Crash(server.Name);
+            bool HasResumed() => servers.Exists(s => s.CommitIndex > 0 && s.Log[s.CommitIndex - 1].Term > term);
+            sim.RunWhile(() => !HasResumed() && sim.Now < 4.Seconds);
+            return HasResumed() ? (sim.Now - 1.Seconds).TotalMilliseconds : null;
+        }
+
+        List<double> MeasureOutagesMs(int size, int crashes, int commandsPerSecond, int latencyMs = 10) =>
+        [
+            .. Enumerable.Range(1, 15)
+                .Select(seed => MeasureOutageMs(seed, size, crashes, commandsPerSecond, latencyMs) ?? double.MaxValue).Order(),
+        ];
+
         class VotesRepeatedly : LogServer
         {
             protected override bool MayVoteFor(RequestVote request) => request.LastEntry >= LastEntry;
@@ -99,6 +128,60 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
     [Trait("Runs", "InFull")]
     public async Task UnstagedFaults_WithoutARule_BreakTheGuarantee(string breaksGuarantee) =>
         Assert.NotEqual("", await FailingSeedsAsync(500, breaksGuarantee));
+
+    [Theory]
+    [InlineData(3, 1, 15)]
+    [InlineData(3, 2, 0)]
+    [InlineData(4, 1, 15)]
+    [InlineData(4, 2, 0)]
+    [InlineData(5, 2, 15)]
+    [InlineData(5, 3, 0)]
+    public async Task Cluster_AfterCrashes_CommitsAgainOnlyWithAMajority(int size, int crashes, int runs) => Assert.Equal(
+        $"{runs}", await chapter.RunAsync($"MeasureOutagesMs({size}, {crashes}, 1).Count(ms => ms < 3000)"));
+
+    [Theory]
+    [InlineData(3, 1)]
+    [InlineData(3, 200)]
+    [InlineData(5, 1)]
+    [InlineData(5, 200)]
+    public async Task LeaderCrash_IdleOrBusy_TypicallyStopsWritesForOneElectionTimeout(int size, int commandsPerSecond) =>
+        Assert.Equal("True", await chapter.RunAsync(
+            $"(MeasureOutagesMs({size}, 1, {commandsPerSecond})[7] is > 150 and < 350).ToString()"));
+
+    // A round trip between the real Tokyo and Paris takes over 200 ms.
+    [Fact]
+    public async Task LeaderCrash_RoundTripNearTheElectionTimeout_StopsWritesForMuchLonger() => Assert.Equal(
+        "True", await chapter.RunAsync("(MeasureOutagesMs(3, 1, 1, latencyMs: 120)[7] > 1000).ToString()"));
+
+    [Fact]
+    public async Task TwoLeaders_FollowerIsIsolatedInstead_LosesACommitOnlyWithoutTheRestriction() =>
+        Assert.Equal("True False", await chapter.RunAsync("""
+            bool LosesACommit<TServer>() where TServer : ServerBase, new()
+            {
+                var night = new Simulation(seed: 1, latency: 10.Milliseconds, timeout: 400.Milliseconds);
+                var all = AddServers<TServer>(night, Apply, [150, 250, 200]);
+                night.At(290.Milliseconds, () => night.Faults.Isolate("Oslo"));
+                night.AddClient("Job A", 300.Milliseconds, job => AskForLock(job, "Tokyo"));
+                night.At(710.Milliseconds, night.Faults.Heal);
+                night.RunFor(1100.Milliseconds);
+                return HasLostACommit(all);
+            }
+
+            $"{LosesACommit<LogServer>()} {LosesACommit<RaftServer>()}"
+            """));
+
+    [Fact]
+    public async Task Logs_OfFiveServers_GiveTheirOwnMajority() => Assert.Contains("1 of 5 copies, and a majority is 3",
+        await chapter.RunAsync("""
+            var five = new Simulation(seed: 1, latency: 10.Milliseconds, timeout: 400.Milliseconds);
+            cities = [.. cities, "Lima", "Cairo"];
+            AddServers<RaftServer>(five, Apply, [150, 250, 200]);
+            cities = cities[..3];
+            five.At(290.Milliseconds, () => five.Faults.Isolate("Tokyo"));
+            five.AddClient("Job A", 300.Milliseconds, job => AskForLock(job, "Tokyo"));
+            five.RunFor(1.Seconds);
+            DrawLogs(five)
+            """));
 
     // Paris overwrites the entries of the three waiting jobs, and Tokyo is then elected again.
     [Fact]
@@ -140,8 +223,8 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "lock-messages", "simple-lock", "server-state", "server-base", "electing-server", "start-night",
-                "log-server", "draw-logs", "quiet-night", "two-leaders", "any-candidate", "raft-server",
+                "setup", "lock-messages", "simple-lock", "server-state", "server-notes", "server-base", "electing-server",
+                "start-night", "log-server", "draw-logs", "quiet-night", "two-leaders", "any-candidate", "raft-server",
                 "delay-one-release", "run-late-release", "late-release", "token-check", "stage-figure-8");
             await RunAsync(string.Join('\n', UnstagedFaults.Cell, UnstagedNights));
         }

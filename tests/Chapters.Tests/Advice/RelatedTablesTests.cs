@@ -85,6 +85,26 @@ public sealed class RelatedTablesTests(PostgresServerSession lab) : IClassFixtur
         rows.Count(changed => changed > 0).ToString()
         """));
 
+    // Two admins have loaded chapter 05's form, and each save loads the row again.
+    [Theory]
+    [InlineData(Counter, "book.Version++;", "ok DbUpdateConcurrencyException")]
+    [InlineData(Counter, "", "ok ok")]
+    [InlineData(Xmin, "", "ok DbUpdateConcurrencyException")]
+    public async Task EditForm_SavedTwice_ConflictsOnlyIfTheVersionIsIncremented(
+        string token, string increment, string expected) => Assert.Equal(expected, await RunAsync(token, $$"""
+        var formVersion = shop.Books.Single().Version;
+        Task<string> Save(int stock) => Try(async () =>
+        {
+            await using var db = new ShopDb(database);
+            var book = await db.Books.SingleAsync();
+            book.Stock = stock;
+            db.Entry(book).Property(p => p.Version).OriginalValue = formVersion;
+            {{increment}}
+            await db.SaveChangesAsync();
+        });
+        $"{await Save(1)} {await Save(2)}"
+        """));
+
     private Task<string?> RunAsync(string token, string code) => lab.RunOnPostgresAsync($$"""
         using System.ComponentModel.DataAnnotations;
         using Microsoft.EntityFrameworkCore;

@@ -42,6 +42,63 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
             run.Confirmed.SkipWhile(order => order.EndsWith("East 1")).Any(order => order.EndsWith("East 1"));
         """;
 
+    // The recommended setup: a zone for each replica, with the monitor in West's, as in the chapter.
+    private const string RecommendedSetup = """
+        string RunWithZoneCutOff<TReplica>(string[] zone, ShopMonitor monitor, int ordersPerSecond)
+            where TReplica : ReplicaBase, new()
+        {
+            var run = BuildShop<TReplica>(Untraced(), syncFollowers: 1, monitor);
+            CutOff(run, zone, seconds: 4);
+            for (var i = 0; i < 2 * ordersPerSecond; i++)
+            {
+                PlaceOrder(run, $"early {i}", 1000 + 1000.0 * i / ordersPerSecond, () => "East 1");
+                PlaceOrder(run, $"late {i}", 3000 + 1000.0 * i / ordersPerSecond,
+                    () => monitor.Primary ?? "East 1");
+            }
+            run.Sim.RunUntil(7.Seconds);
+            var isOpen = run.Confirmed.Count(order => order.StartsWith("late")) == 2 * ordersPerSecond;
+            return $"{(run.HasLostAnOrder() ? "loses orders" : "loses nothing")}, {(isOpen ? "open" : "closed")}";
+        }
+
+        bool LeasesOverlap(double primaryDrift)
+        {
+            var run = BuildShop<LeasedReplica>(Untraced(), syncFollowers: 0, new ShopMonitor());
+            run.Sim.Faults.Drift("East 1", primaryDrift);
+            CutOff(run, eastCoast, seconds: 4);
+            run.Sim.RunWhile(() => CountLeases(run) < 2 && run.Sim.Now < 5.Seconds);
+            return CountLeases(run) > 1;
+        }
+
+        // The primary writes a timestamp every second, and West's newest one is checked every second.
+        bool Alerts(int thresholdMs, int stallMs, int ordersPerSecond, int stallAtMs, int checkAtMs)
+        {
+            var run = BuildShop<Replica>(Untraced(), syncFollowers: 0, new ShopMonitor());
+            run.Sim.AddClient("writer", at: "East 1", 0.Seconds, async app =>
+            {
+                for (var i = 0; ; i++, await app.Delay(1.Seconds / (1 + ordersPerSecond)))
+                    app.Send("East 1", new Order(i % (1 + ordersPerSecond) == 0 ? $"{app.Now}" : "lamp"));
+            });
+            if (stallMs > 0)
+                run.Sim.At(stallAtMs.Milliseconds, () => run.Sim.Faults.Hold("East 1", "West"));
+            run.Sim.At((stallAtMs + stallMs).Milliseconds, run.Sim.Faults.Release);
+            return Enumerable.Range(1, 7).Any(second =>
+            {
+                run.Sim.RunUntil(second.Seconds + checkAtMs.Milliseconds);
+                var writtenAt = TimeSpan.Parse(run.Replicas["West"].Log.Last(item => item != "lamp"));
+                return run.Sim.Now - writtenAt > thresholdMs.Milliseconds;
+            });
+        }
+
+        string HowOftenAlerts(int thresholdMs, int stallMs)
+        {
+            var alerts = from rate in new[] { 0, 49 }
+                         from stallAtMs in new[] { 2000, 2100, 2500, 2990 }
+                         from checkAtMs in new[] { 10, 250, 500, 990 }
+                         select Alerts(thresholdMs, stallMs, rate, stallAtMs, checkAtMs);
+            return alerts.Distinct().ToList() switch { [true] => "always", [false] => "never", _ => "sometimes" };
+        }
+        """;
+
     private const string UnstagedRuns = """
         // Customers order from any replica. A late duplicate of the log would break the text's assumption that it
         // arrives in order, so only the monitor's messages are duplicated.
@@ -168,6 +225,33 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
     public async Task UnstagedFaults_WithoutTheChaptersRemedy_BreakTheGuarantee(string breaksGuarantee) =>
         Assert.NotEqual("", await FailingSeedsAsync(500, breaksGuarantee));
 
+    [Theory]
+    [InlineData("""<Replica>(["East 1"], new CarefulMonitor()""", "loses nothing, open")]
+    [InlineData("""<Replica>(["East 2"], new CarefulMonitor()""", "loses nothing, open")]
+    [InlineData("<Replica>(westCoast, new CarefulMonitor()", "loses nothing, open")]
+    [InlineData("""<LeasedReplica>(["East 1"], new CarefulMonitor()""", "loses nothing, open")]
+    [InlineData("<LeasedReplica>(westCoast, new CarefulMonitor()", "loses nothing, closed")]
+    [InlineData("<Replica>(westCoast, new ShopMonitor()", "loses orders, closed")]
+    public async Task ThreeZones_OneIsCutOff_LoseNothingIfTheFailoverHearsFromTwo(string setup, string expected)
+    {
+        foreach (var ordersPerSecond in (int[])[1, 100])
+            Assert.Equal(expected, await chapter.RunAsync($"RunWithZoneCutOff{setup}, {ordersPerSecond})"));
+    }
+
+    [Theory]
+    [InlineData("-0.15", "False")]
+    [InlineData("-0.4", "True")]
+    public async Task LeaseMargin_PrimarysClockRunsSlow_CoversOnlyAModestDrift(string drift, string overlaps) =>
+        Assert.Equal(overlaps, await chapter.RunAsync($"LeasesOverlap({drift}).ToString()"));
+
+    [Theory]
+    [InlineData(2000, 3000, "always")]
+    [InlineData(2000, 0, "never")]
+    [InlineData(1000, 0, "sometimes")]
+    [InlineData(5000, 3000, "never")]
+    public async Task StalenessAlert_IdleOrBusy_SeesOnlyTheStallAtTwoSeconds(int thresholdMs, int stallMs, string fires) =>
+        Assert.Equal(fires, await chapter.RunAsync($"HowOftenAlerts({thresholdMs}, {stallMs})"));
+
     // West then responds to two polls at once.
     [Fact]
     public async Task CarefulMonitor_WestPausesDuringThePartition_LosesNothing() =>
@@ -210,7 +294,7 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
 
     [Fact]
     public async Task Comparison_InALongerPartition_LosesMoreOnlyWithoutALease() => Assert.Matches(
-        "Asynchronous.*: 200 lost.*\n.*With a lease.*: 9 lost",
+        "Asynchronous, 200 lost.*With a lease, 9 lost",
         await chapter.RunAsync(chapter.Source("coast-cut-off").Replace("10], start: 10", "20], start: 20", StringComparison.Ordinal)));
 
     [Fact]
@@ -244,10 +328,10 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "messages", "replica-base", "replica", "draw-order", "build-shop", "monitor", "draw-failover",
+                "setup", "messages", "monitor-base", "replica-base", "replica", "draw-order", "build-shop", "monitor", "draw-failover",
                 "leased-replica", "lease-picture", "careful-monitor", "count-losses", "lock-service", "set-status",
                 "draw-workers", "unfenced", "fenced", "cart-messages", "cart-node", "merkle-hash");
-            await RunAsync(string.Join('\n', UnstagedFaults.Cell, RandomPartitions, UnstagedRuns));
+            await RunAsync(string.Join('\n', UnstagedFaults.Cell, RandomPartitions, RecommendedSetup, UnstagedRuns));
         }
     }
 }

@@ -31,6 +31,23 @@ public sealed class CaseDiagramTests
         Assert.Contains(line, CaseDiagram.Of("Carts", "", Fork).AltText.Split('\n'));
 
     [Fact]
+    public void Of_TwoGroupsThatShareABox_LabelsBothLoops()
+    {
+        CaseValue stored = new("stored it", 0), voted = new("voted", 1);
+        var diagram = CaseDiagram.Of("Majorities", "", new DiagramCase("",
+        [
+            new("Tokyo", 0, 0) { Groups = [stored] },
+            new("Oslo", 0.5, 0) { Groups = [stored, voted] },
+            new("Paris", 1, 0) { Groups = [voted] },
+        ], []));
+
+        var layout = new SvgLayout(diagram);
+        layout.AssertLegible("two loops");
+        Assert.Equal(2, layout.Texts.Count(text => text.Value is "stored it" or "voted"));
+        Assert.Contains("Oslo (in “stored it” and “voted”).", diagram.AltText.Split('\n'));
+    }
+
+    [Fact]
     public void Of_AnArrowToNowhere_NamesTheMissingBox() => Assert.Contains(
         "'Oslo'",
         Assert.Throws<ArgumentException>(

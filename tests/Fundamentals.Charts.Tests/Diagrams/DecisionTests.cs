@@ -36,6 +36,36 @@ public sealed class DecisionTests
     }
 
     [Fact]
+    public void StoryboardOfNotes_DrawsEachDifferentNoteOnce_AfterThoseOfNodesWithoutARow()
+    {
+        var sim = new Simulation(seed: 1, 10.Milliseconds, timeout: 1.Seconds);
+        foreach (var name in (string[])["stock", "monitor"])
+        {
+            sim.AddService(name, app =>
+            {
+                app.Map<string>(app.Note);
+                if (name == "stock")
+                    app.Show(() => "1 left");
+            });
+        }
+
+        (string To, string Note)[] notes =
+            [("stock", "waits. It has 1 of 3"), ("stock", "waits. It has 1 of 3"), ("monitor", "gives up"), ("stock", "stops")];
+        foreach (var (i, (to, note)) in notes.Index())
+            sim.AddClient($"c{i}", i.Seconds, async app => $"{await app.Call(to, note)}");
+        sim.RunUntilIdle();
+
+        var panels = $"{Storyboard.OfNotes(sim.Trace, "Notes")}".Split('\n').Where(line => line.StartsWith('('));
+
+        Assert.Equal(
+            [
+                "(1) stock waits, at 10 ms. stock: 1 left. It has 1 of 3.",
+                "(2) stock stops, at 3,010 ms. stock: 1 left. monitor gives up. stock stops.",
+            ],
+            panels);
+    }
+
+    [Fact]
     public void Storyboard_WithoutAStory_GivesTheSameReasons()
     {
         var text = Storyboard.Of(Run(sim => sim.Faults.Isolate("stock")).Trace, "An order").AltText;

@@ -10,6 +10,29 @@ namespace Fundamentals.Tests.Consensus;
 /// <summary>Once the faults end, the cluster commits writes again.</summary>
 public sealed class RaftLivenessTests
 {
+    // Chapter 07's advice. The new server never starts, and one of the three old ones is dead.
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void ReplacingADeadServer_SuccessorFailsToStart_CommitsOnlyIfTheDeadOneWasRemovedFirst(bool removesFirst)
+    {
+        string[] members = ["n1", "n2", "n3"];
+        var cluster = new Cluster(seed: 1, size: 4, new RaftOptions { Members = members });
+        var dead = members.First(name => name != cluster.Leader!.Name);
+        cluster.Faults.Crash(dead);
+        cluster.Faults.Crash("n4");
+        if (removesFirst)
+        {
+            cluster.Send(cluster.Leader!, new ChangeMembers(members = [.. members.Except([dead])]));
+            cluster.RunFor(1.Seconds);
+        }
+
+        cluster.Send(cluster.Leader!, new ChangeMembers([.. members, "n4"]));
+        cluster.RunFor(1.Seconds);
+
+        Assert.Equal(removesFirst, cluster.CommitsWithin(1.Seconds));
+    }
+
     [Theory]
     [InlineData(2, 0, true)]
     [InlineData(2, 0, false)]

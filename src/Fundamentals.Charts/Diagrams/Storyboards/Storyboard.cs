@@ -60,6 +60,23 @@ public static class Storyboard
             Draw(trace, narration.Title, moments.Count > 0 ? moments : DefaultMoments.Of(trace), colorOf, narration));
     }
 
+    /// <summary>Draws a panel for each of the nodes' last eight different notes, or else the default moments.</summary>
+    /// <remarks>
+    /// Write a note as a decision and its reason, such as "wins term 2. It has 2 of 3 votes". The first sentence is the
+    /// heading. A client's timeout, or a note by a node that has no row, goes into the next panel's caption.
+    /// </remarks>
+    /// <param name="trace">The run's trace.</param>
+    /// <param name="title">What the diagram shows.</param>
+    /// <param name="isHarm">Says whether a note tells of harm, which makes its panel red.</param>
+    /// <param name="colorOf">Gives a value's color, like <see cref="LifelineOptions.ColorOf"/>.</param>
+    /// <exception cref="ArgumentException">The title is empty, or there's no state.</exception>
+    public static Diagram OfNotes(
+        Trace trace, string title, Func<string, bool>? isHarm = null, Func<string, int>? colorOf = null)
+    {
+        ArgumentNullException.ThrowIfNull(trace);
+        return WithCaptions(trace, title, NotedMoments.Of(trace, isHarm), colorOf);
+    }
+
     /// <summary>Draws a run with your own captions, which can say why. Compute any that depend on its result.</summary>
     /// <param name="trace">The run's trace.</param>
     /// <param name="title">What the diagram shows.</param>
