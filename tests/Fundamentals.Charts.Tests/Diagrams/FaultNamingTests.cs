@@ -84,7 +84,7 @@ public sealed partial class FaultNamingTests
         var marks = faults.Select(fault => Run(sim => sim.At(1.Milliseconds, () => sim.Faults.Begin(fault))))
             .Select(sim => Mark().Match(Lifelines.Of(sim).Svg));
 
-        Assert.Equal(faults.Length, marks.Where(mark => mark.Success).DistinctBy(mark => mark.Groups[1].Value).Count());
+        Assert.Equal(faults.Length, marks.Where(mark => mark.Success).DistinctBy(mark => mark.Groups["tile"].Value).Count());
     }
 
     [Fact]
@@ -136,7 +136,7 @@ public sealed partial class FaultNamingTests
             new SvgLayout(Storyboard.Of(sim.Trace, "A write", (ms.Milliseconds, "Now"))).StripedCount));
     }
 
-    [GeneratedRegex("""d="M\d+ \d+([hmq][^"]{2,7})[^"]*" fill="none" stroke""")]
+    [GeneratedRegex("""d="M\d+ \d+(?<tile>[hmq][^"]{2,7})[^"]*" fill="none" stroke""", RegexOptions.None, 1000)]
     private static partial Regex Mark();
 
     private static void Inject(Simulation sim, string fault)
