@@ -118,14 +118,73 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     [Theory]
     [InlineData("never", false)]
     [InlineData("62", false)]
+    [InlineData("67", true)]
     [InlineData("72", true)]
     [InlineData("77", false)]
     public async Task SharedCounter_WithMayaCutOff_IsStaleOnlyBetweenHerTwoWrites(string cutOff, bool isStale)
     {
         await chapter.RunCellsAsync("shared-counter-run");
 
-        Assert.Equal(isStale, (await chapter.MoveAsync(("Cut Maya off at (ms)", cutOff))).IsGoalMet);
+        var shown = await chapter.MoveAsync(("Cut Maya off at (ms)", cutOff));
+
+        Assert.Equal(isStale, shown.IsGoalMet);
+        Assert.True(!isStale || shown.Text.Contains("no increment", StringComparison.Ordinal), shown.Text);
     }
+
+    // The second case is why the takeaways ask for a random version. RedisVersionTests runs that on a real Redis.
+    [Theory]
+    [InlineData("Crash(\"Redis\")", "Outcome: no page")]
+    [InlineData("Restart(\"Redis\", loseMemory: true)", "Outcome: stale")]
+    public async Task SharedCounter_WhenRedisFails_IsNotShownAsSafe(string fault, string outcome) =>
+        Assert.Contains(outcome, await chapter.RunAsync(chapter.Source("shared-counter-run").Replace(
+            "sim.Run();", $"sim.At(1.Minutes, () => sim.Faults.{fault}); sim.Run();", StringComparison.Ordinal)));
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task LaggingReplica_LoadingFromThePrimaryAsThePromptSays_ShowsWhoGetsTheQueries()
+    {
+        await chapter.RunCellsAsync("cache-server", "race-clients", "trace-race", "versioned", "measure-lag", "draw-lag");
+
+        var picture = await chapter.RunAsync("""DrawStaleness(loadFrom: "Database")""");
+
+        Assert.Matches("invalidate once, from 0 ms, takes 0 ms: Database gets [1-9]", picture);
+    }
+
+    // Section 6's advice: HybridCache, and a semaphore in its factory that throws when it's full.
+    [Theory]
+    [InlineData(20, 8, true)]
+    [InlineData(100, 8, true)]
+    [InlineData(400, 8, true)]
+    [InlineData(100, 1000, false)]
+    public async Task HybridCache_ColdWithALimitInItsFactory_WarmsUpAtAnyTraffic(int perSecond, int limit, bool recovers) =>
+        Assert.Equal($"{recovers}", await chapter.RunAsync($$"""
+            var cold = new Simulation(seed: 1, new() { Trace = false });
+            var (hybrid, slots) = (cold.CreateHybridCache(new() { Expiration = 1.Minutes }), new SemaphoreSlim({{limit}}));
+            var lastFailure = TimeSpan.Zero;
+            cold.AddNode("Database", new Server(40.Milliseconds));
+            async ValueTask<int> Load(Client app, int book)
+            {
+                if (!slots.Wait(0))
+                    throw new TimeoutException("Too many queries.");
+                try { await app.Call("Database", book, 500.Milliseconds); return 20; }
+                finally { slots.Release(); }
+            }
+            async Task Serve(Client app, int book)
+            {
+                try { await hybrid.GetOrCreateAsync($"{book}", _ => Load(app, book)); }
+                catch (TimeoutException) { lastFailure = app.Now; }
+            }
+            cold.AddClient("shop", async app =>
+            {
+                while (app.Now < 12.Seconds)
+                {
+                    _ = Serve(app, app.Random.Next(200));
+                    await app.Delay(1.Seconds / {{perSecond}});
+                }
+            });
+            cold.Run();
+            (lastFailure < 10.Seconds).ToString()
+            """));
 
     [Fact]
     public async Task VersionedCatalog_ChangedAsThePromptSays_FillsTheNewKeyWithTheOldPrice()
@@ -319,10 +378,9 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "database", "read-price", "watched-cache", "run-noon", "draw-noon", "count-queries",
-                "coalescing", "instances", "versioned-key", "shared-counter", "run-flush", "draw-flush",
-                "limited-page",
-                "stampede-chart", "cold-chart", "deeper-setup");
+                "setup", "database", "read-price", "watched-cache", "cache-wrapper", "run-noon", "draw-noon",
+                "count-queries", "coalescing", "instances", "versioned-key", "shared-counter", "run-flush", "traffic",
+                "draw-flush", "limited-page", "stampede-chart", "cold-chart", "deeper-setup");
             await RunAsync($"{UnstagedFaults.Cell}\nconst int SeedCount = {Sweep.Of(100, 40)};");
             await RunAsync(Helpers);
         }

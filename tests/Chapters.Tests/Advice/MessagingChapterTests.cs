@@ -150,24 +150,46 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     [InlineData($"Ack(app, message); await {CallBank}")]
     [InlineData($"var receipt = {CallBank} Ack(app, message); await receipt;")]
     public async Task Ack_NextToTheCharge_StillLeavesADangerousCrash(string steps) =>
-        Assert.Contains("6.5: moved never", await chapter.RunAsync($"""
+        Assert.Contains("Moved can lose a charge", await chapter.RunAsync($"""
             {Change("payment", ChargeThenAck, steps).Replace("Task Ack", "Task MovedAck", StringComparison.Ordinal)}
-            CrashEveryMillisecond(RunCheckout, ("moved", MovedAckLast))
+            CrashAtEveryMoment(RunCheckout, ("moved", MovedAckLast))
             """));
 
-    [Fact]
-    public async Task FindHandlers_AfterACrash_LeavesOutTheAbandonedOnes() => Assert.Equal(
-        "3 took 87 ms; 4 took 87 ms; 5 took 87 ms",
+    [Theory]
+    [InlineData("ChargeEveryRequest", "Crash", "Ann pays 40 euros instead of 20", "doesn't deduplicate")]
+    [InlineData("ChargeOncePerOrder", "Crash", "Ann pays 20 euros.", "so charges nothing")]
+    [InlineData("ChargeEveryRequest", "Isolate", "Ann pays 40 euros instead of 20", "so redeliver")]
+    public async Task Checkout_WithAnotherBankOrFault_SaysWhy(string bank, string fault, string title, string why)
+    {
+        var picture = await chapter.RunAsync($$"""
+            var run = new Simulation(seed: 1, latency: 1.Milliseconds, timeout: 50.Milliseconds);
+            var runsBank = new Bank({{bank}});
+            AddShop(run, AckLast, runsBank);
+            run.At(8.5.Milliseconds, () => run.Faults.{{fault}}("payment"));
+            run.At(30.Milliseconds, run.Faults.EndAll);
+            run.RunFor(1.Seconds);
+            DrawHandlers(run, runsBank)
+            """);
+
+        Assert.StartsWith(title, picture);
+        Assert.Matches($@"\(\d\) .*{why}", picture);
+    }
+
+    [Theory]
+    [InlineData(2, 1)]
+    [InlineData(500, 1)]
+    [InlineData(2, 40)]
+    public async Task DeliveryLimit_AtAnyTraffic_SetsAsideOnlyThePoison(int everyMs, int inFlight) => Assert.Equal(
+        "paid 39, set aside 1",
         await chapter.RunAsync($$"""
-            {{chapter.Source("slow-setup")}}
-            {{chapter.Source("slow").Split("\n\n")[0]}}
-            var stalled = new Simulation(seed: 1, latency: 1.Milliseconds, timeout: 50.Milliseconds);
-            AddShop(stalled, StallThenAckLast, new Bank(ChargeEveryRequest));
-            stalled.At(60.Milliseconds, () => stalled.Faults.Crash("payment"));
-            stalled.At(70.Milliseconds, stalled.Faults.EndAll);
-            stalled.RunFor(5.Seconds);
-            string.Join("; ", FindHandlers(stalled).Select(handler =>
-                $"{handler.Message.DeliveryCount} took {(handler.To - handler.From).TotalMilliseconds} ms"))
+            var stream = new Simulation(seed: 1, new() { CallTimeout = 50.Milliseconds });
+            stream.AddNode("queue", new MessageQueue(["a", "b"], new() { MaxInFlight = {{inFlight}} }));
+            foreach (var name in new[] { "a", "b" })
+                stream.AddService(name, app => app.Map((Deliver order) => PayOrDeadLetter(app, order, GiveUpAfterFive)));
+            stream.AddNodes(["database", "dead letters"], _ => new Table());
+            stream.AddClient("shop", shop => PublishOrders(shop, 40, {{everyMs}}.Milliseconds, malformed: [10]));
+            stream.RunFor(30.Seconds);
+            CountFates(stream)
             """));
 
     // The copies get other names, so that the other tests keep the chapter's relay.
@@ -182,14 +204,14 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
 
     [Fact]
     public async Task GiveUpByError_WithPoisonAndAnOutage_DeadLettersOnlyThePoison() => Assert.Equal(
-        "39 paid, 1 in DLQ",
+        "paid 39, set aside 1",
         await chapter.RunAsync($$"""
             {{Change("outage", "malformed: []", "malformed: [poison]")
                 .Replace("RunOutage(", "RunPoisoned(int poison, ", StringComparison.Ordinal)}}
             string.Join("; ", (
                 from order in Enumerable.Range(1, 40)
                 from maxInFlight in new[] { 1, 40 }
-                select RunPoisoned(order, "", GiveUpByError, maxInFlight).Outcome).Distinct())
+                select CountFates(RunPoisoned(order, "", GiveUpByError, maxInFlight).Item2)).Distinct())
             """));
 
     [Fact]
@@ -252,6 +274,9 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
                 }
             }
 
+            string CountFates(Simulation sim) => string.Join(", ",
+                FollowOrders(sim).CountBy(order => order.Fate).Select(fate => $"{fate.Key} {fate.Value}").Order());
+
             async Task CatchErrors(Task work) { try { await work; } catch (IOException) { } }
 
             void RunQueue(Unstaged faults, Handler handler, Func<int, string> bodyOf,
@@ -285,8 +310,8 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
         {
             string[] declarations =
             [
-                "consumer", "shop", "payment", "crash-steps", "tables", "cashier", "poison", "outage", "log",
-                "log-setup", "group", "group-setup", "saga-services", "saga", "saga-draw",
+                "consumer", "shop", "payment", "crash-steps", "crash-grid", "slow-setup", "tables", "cashier", "poison",
+                "outage", "log", "log-setup", "group", "group-setup", "saga-services", "saga", "saga-draw",
             ];
             string[] experiments = ["storm-once", "together", "outbox-run", "away"];
             var sources = declarations.Select(Source)

@@ -18,11 +18,11 @@ internal sealed class Decisions
     private readonly int[] _distances; // From the nearest result, by event ID.
     private readonly Dictionary<string, int> _memories = new(StringComparer.Ordinal); // The same for what nodes hold.
 
-    private Decisions(Trace whole)
+    private Decisions(Trace whole, IReadOnlyCollection<string> shown)
     {
         (_whole, _nodes, _distances) = (whole, [.. whole.Nodes], new int[whole.Events.Count + 1]);
         Array.Fill(_distances, Unrelated);
-        MarkResults();
+        MarkResults(shown);
         FollowCauses();
         FollowUnansweredCalls();
     }
@@ -35,7 +35,7 @@ internal sealed class Decisions
             return notes;
 
         // Notes that differ only in their numbers, or in their node, come after one of each kind.
-        var distances = new Decisions(trace.Whole)._distances;
+        var distances = new Decisions(trace.Whole, trace.Names)._distances;
         return
         [
             .. notes.Where(note => DistanceOf(note) < Unrelated).OrderBy(DistanceOf)
@@ -56,13 +56,14 @@ internal sealed class Decisions
         && (trace.Nodes.Contains(happened.Node) ? happened.Cause > 0 || happened.At > TimeSpan.Zero
             : happened.Cause > 0 && trace.Whole.After(happened).Detail is not Client.Done);
 
-    private void MarkResults()
+    // A response to a client that the diagram leaves out isn't its result.
+    private void MarkResults(IReadOnlyCollection<string> shown)
     {
         var isAnswered = false;
         foreach (var happened in _whole.Events)
         {
             if (happened is { Kind: TraceKind.Note or TraceKind.Send, Cause: > 0 } && !_nodes.Contains(happened.Node))
-                (_distances[happened.Cause], isAnswered) = (1, true);
+                (_distances[happened.Cause], isAnswered) = (1, isAnswered || shown.Contains(happened.Node));
         }
 
         foreach (var change in Words.NewLeaders(_whole))

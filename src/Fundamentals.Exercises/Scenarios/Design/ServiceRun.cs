@@ -94,13 +94,29 @@ public sealed partial class ServiceRun
     /// <exception cref="ArgumentException">The shop has no region in one of the cities.</exception>
     public IReadOnlyList<(double Second, double Fraction)> SuccessRateIn(params IReadOnlyList<string> cities)
     {
-        if (cities.Except(ShopModel.Cities).Any())
-            throw new ArgumentException($"The shop's regions are {string.Join(", ", ShopModel.Cities)}.", nameof(cities));
         return
         [
-            .. _requests.Where(request => request.Start < ShopModel.Closes && cities.Contains(ShopModel.Cities[request.Region]))
-                .GroupBy(request => Math.Floor(request.Start.TotalSeconds))
-                .Select(second => (second.Key, second.Average(Succeeded))),
+            .. RequestsIn(cities).GroupBy(request => Math.Floor(request.Second))
+                .Select(second => (second.Key, second.Average(request => request.IsServed ? 1.0 : 0))),
+        ];
+    }
+
+    /// <summary>
+    /// Lists the requests that some regions got: when each arrived, whether it got a response other than an error, and
+    /// whether it's the one that broke an invariant, such as the sale of a copy that didn't exist.
+    /// </summary>
+    /// <inheritdoc cref="SuccessRateIn"/>
+    public IReadOnlyList<(double Second, bool IsServed, bool IsViolation)> RequestsIn(params IReadOnlyList<string> cities)
+    {
+        if (cities.Except(ShopModel.Cities).Any())
+            throw new ArgumentException($"The shop's regions are {string.Join(", ", ShopModel.Cities)}.", nameof(cities));
+        var violations = _anomalies.Where(anomaly => Forbidden.HasFlag(anomaly.Kind))
+            .SelectMany(anomaly => anomaly.Requests.TakeLast(1)).ToHashSet();
+        return
+        [
+            .. from request in _requests
+               where request.Start < ShopModel.Closes && cities.Contains(ShopModel.Cities[request.Region])
+               select (request.Start.TotalSeconds, request.Response is not null, violations.Contains(request)),
         ];
     }
 
