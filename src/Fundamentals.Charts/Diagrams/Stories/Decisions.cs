@@ -18,7 +18,7 @@ internal sealed class Decisions
     private readonly int[] _distances; // From the nearest result, by event ID.
     private readonly Dictionary<string, int> _memories = new(StringComparer.Ordinal); // The same for what nodes hold.
 
-    private Decisions(Trace whole, IReadOnlyCollection<string> shown)
+    private Decisions(Trace whole, HashSet<string> shown)
     {
         (_whole, _nodes, _distances) = (whole, [.. whole.Nodes], new int[whole.Events.Count + 1]);
         Array.Fill(_distances, Unrelated);
@@ -35,7 +35,7 @@ internal sealed class Decisions
             return notes;
 
         // Notes that differ only in their numbers, or in their node, come after one of each kind.
-        var distances = new Decisions(trace.Whole, trace.Names)._distances;
+        var distances = new Decisions(trace.Whole, [.. trace.Events.Select(happened => happened.Node)])._distances;
         return
         [
             .. notes.Where(note => DistanceOf(note) < Unrelated).OrderBy(DistanceOf)
@@ -57,7 +57,7 @@ internal sealed class Decisions
             : happened.Cause > 0 && trace.Whole.After(happened).Detail is not Client.Done);
 
     // A response to a client that the diagram leaves out isn't its result.
-    private void MarkResults(IReadOnlyCollection<string> shown)
+    private void MarkResults(HashSet<string> shown)
     {
         var isAnswered = false;
         foreach (var happened in _whole.Events)
