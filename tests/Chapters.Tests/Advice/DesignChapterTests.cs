@@ -31,6 +31,22 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
         })
         """));
 
+    // The job looks every second and doesn't ask how old a pending order is, so it can meet a healthy checkout.
+    [Theory]
+    [InlineData("RecoveringShop", "Provider")]
+    [InlineData("CancelingShop", "TwoStepProvider")]
+    public async Task RecoveryJob_WheneverAnnClicks_LetsAHealthyOrderBePaid(string shop, string provider) =>
+        Assert.Equal("Paid 1", await chapter.RunAsync($$"""
+            {{chapter.Source("search-fixed").Split("Console.")[0]}}
+            string.Join("; ", Enumerable.Range(0, 100).Select(step =>
+            {
+                var run = new Simulation(seed: 1);
+                run.At(TimeSpan.Zero, () => run.Faults.Begin(Fault.DelayMessage("Ann", "Shop", (1 + 10 * step).Milliseconds)));
+                var books = RunOrder(run, {{shop}}, {{provider}});
+                return $"{books.Order} {books.Charges}";
+            }).Distinct())
+            """));
+
     [Fact]
     public async Task Checkout_RepeatedAfterItsKeyHasExpired_FailsAsTheTextWarns()
     {

@@ -179,6 +179,35 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
                 await LoseEachResponse(SellAgainAfterAnError, retries: false))
             """));
 
+    // How many give up in the rush depends on the machine, so only the books are checked.
+    [Theory]
+    [InlineData(2)]
+    [InlineData(40)]
+    public async Task BothWaysToSell_AtLowAndHighTraffic_KeepTheBooks(int customers) => Assert.Equal(
+        $"token: balanced; atomic: {customers} sold, 0 left",
+        await LoseResponsesAsync(RetryLoop.Replace("int BookId);", ShopOrder, StringComparison.Ordinal), $$"""
+            {{Checkout("RushCheckout", level: "")}}
+
+            var rushShop = new ShopContext(database, retries: false);
+            await rushShop.Database.ExecuteSqlRawAsync("DROP SCHEMA public CASCADE; CREATE SCHEMA public");
+            await rushShop.Database.EnsureCreatedAsync();
+            rushShop.AddRange(new Book { Id = 1, Stock = {{customers}} }, new Product { Id = 1, Stock = {{customers}} });
+            await rushShop.SaveChangesAsync();
+            Func<Func<ShopContext, Order, Task<bool>>, Task<int>> rush = async sell =>
+                (await Task.WhenAll(Enumerable.Range(0, {{customers}}).Select(async _ =>
+                {
+                    await using var db = new ShopContext(database, retries: false);
+                    try { return await sell(db, new(Guid.NewGuid(), 1)); }
+                    catch (DbUpdateConcurrencyException) { return false; }
+                }))).Count(isSold => isSold);
+            var withToken = await rush((db, order) => TrySellCopyAsync(db, order, default));
+            File.AppendAllText("/tmp/w/services/artifacts/rush.txt", $"{{customers}}: {withToken}\n");
+            var atomically = await rush((db, order) => new RushCheckout(db).Place(order));
+            var isBalanced = withToken >= 2 && withToken + rushShop.Books.Sum(b => b.Stock) == {{customers}};
+            $"token: {(isBalanced ? "balanced" : withToken)}; "
+                + $"atomic: {atomically} sold, {rushShop.Products.Sum(p => p.Stock)} left"
+            """));
+
     [Fact]
     public async Task TrySellCopy_WithoutTheOrder_TakesTwoCopies() => Assert.Equal(
         "sold, 1 taken; sold, 2 taken",
