@@ -201,7 +201,6 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
                     catch (DbUpdateConcurrencyException) { return false; }
                 }))).Count(isSold => isSold);
             var withToken = await rush((db, order) => TrySellCopyAsync(db, order, default));
-            File.AppendAllText("/tmp/w/services/artifacts/rush.txt", $"{{customers}}: {withToken}\n");
             var atomically = await rush((db, order) => new RushCheckout(db).Place(order));
             var isBalanced = withToken >= 2 && withToken + rushShop.Books.Sum(b => b.Stock) == {{customers}};
             $"token: {(isBalanced ? "balanced" : withToken)}; "
