@@ -56,8 +56,14 @@ public static class LineChart
         return Picture.From(new Sheet(title, description, traces, scale, row) { HasLegend = series.Count > 1, PrefersAutoRange = true });
     }
 
-    internal static string Hover(string name, Axis x, Axis y, double at, double value) =>
-        $"{name}<br>{PlotlyText.Literal($"{x.Label}: {x.Format(at)}")}<br>{PlotlyText.Literal($"{y.Label}: {y.Format(value)}")}";
+    internal static Func<double, double, string> Hover(string name, Axis x, Axis y)
+    {
+        var (before, between) = ($"{name}<br>{PlotlyText.Literal(x.Label)}: ", $"<br>{PlotlyText.Literal(y.Label)}: ");
+        var (across, up) = (Escape(x), Escape(y));
+        return (at, value) => string.Concat(before, across.Format(at), between, up.Format(value));
+
+        static Axis Escape(Axis axis) => axis.Unit is null ? axis : axis with { Unit = PlotlyText.Literal(axis.Unit) };
+    }
 
     private static string Finding(Axis x, Axis y, IReadOnlyList<Series> series)
     {
@@ -107,7 +113,7 @@ public static class LineChart
     {
         var color = series.Color ?? Palette.ColorOf(index);
         var name = PlotlyText.Literal(series.Name);
-        var hover = series.Points.Select(p => Hover(name, x, y, p.X, p.Y));
+        var hover = Hover(name, x, y);
         var line = Attributes.Of(("color", color), ("width", series.IsTheory ? 2.5 : 1.2));
         if (series.IsTheory)
             line.With(("dash", Dashes[index % Dashes.Length]));
@@ -119,7 +125,7 @@ public static class LineChart
             ("y", series.Points.Select(p => p.Y).ToArray()),
             ("line", line),
             ("marker", Attributes.Of(("color", color), ("size", 8), ("symbol", Symbols[index % Symbols.Length]))),
-            ("hovertext", hover.ToArray()),
+            ("hovertext", series.Points.Select(p => hover(p.X, p.Y)).ToArray()),
             ("hoverinfo", "text"));
     }
 

@@ -35,6 +35,16 @@ public sealed class PictureTests
 
     [Theory]
     [MemberData(nameof(Pictures))]
+    public void Write_OfEveryPicture_AgreesWithPlotlyNet(string name)
+    {
+        var chart = Figure.Named(name).Chart;
+
+        Assert.All<object>([GenericChart.getTraces(chart), GenericChart.getLayout(chart), GenericChart.getConfig(chart)], part =>
+            Assert.Equal(Newtonsoft.Json.JsonConvert.SerializeObject(part, Globals.JSON_CONFIG), FigureJson.Write(part)));
+    }
+
+    [Theory]
+    [MemberData(nameof(Pictures))]
     public void MadeTwice_EveryPicture_IsTheSame(string name)
     {
         var (first, second) = (Figure.Named(name), Figure.Named(name));

@@ -44,3 +44,24 @@ test("text in boxes with a fixed width keeps its lines", () => {
   assert.equal(fitted([{ xsizemode: "pixel" }]), text);
   assert.equal(fitted([{}]), "read gift = [50] and<br>append 20");
 });
+
+test("sentences leave the plot in the order of their numbers, and their badges move to their points", () => {
+  const note = (number: number, text: string) => [
+    { name: "number", text: `<b>${number}</b>`, xshift: -40, yshift: 30 },
+    { name: "sentence", text },
+  ];
+  const figure: Figure = {
+    data: [],
+    layout: {
+      annotations: [...note(2, "second"), ...note(1, "first<br>of two"), { name: "row", text: "Queue", xshift: -90 }],
+      shapes: [{ name: "leader", path: "M0,0L-9,20" }, { name: "badge", path: "M-49,30L-31,30" }],
+    },
+    frames: [],
+  };
+
+  const sentences = fitToPhone(figure, 390);
+
+  assert.deepEqual(sentences.map(({ text }) => text), ["first of two", "second"]);
+  assert.deepEqual(figure.layout.annotations!.map(({ xshift }) => xshift), [0, 0, 0]);
+  assert.deepEqual(figure.layout.shapes!.map(({ path }) => path), ["M-9,11L9,11"]);
+});

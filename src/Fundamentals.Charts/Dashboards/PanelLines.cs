@@ -23,6 +23,7 @@ internal sealed class PanelLines(Axis time, Axis metric, IReadOnlyList<Series> l
         foreach (var line in lines.OrderBy(line => !line.IsArea))
         {
             var (points, name, color) = (PointsOf(line), PlotlyText.Literal(line.Name), styles.ColorOf(line));
+            var hover = LineChart.Hover(name, time, metric);
             Trace Start() => new Trace("scatter").With(
                 ("legendgroup", name), ("xaxis", Sheet.AxisName("x", column)), ("yaxis", Sheet.AxisName("y", row)),
                 ("mode", line.IsDots || points.Count == 1 ? "markers" : "lines"),
@@ -34,7 +35,7 @@ internal sealed class PanelLines(Axis time, Axis metric, IReadOnlyList<Series> l
             var trace = Start().With(
                 ("name", name), ("showlegend", NeedsLegend && inLegend.Add(name)), ("line", styles.Of(line)),
                 ("marker", Attributes.Of(("color", color), ("size", 5))), ("cliponaxis", false), ("hoverinfo", "text"),
-                ("hovertext", points.Select(point => point.Y is { } y ? LineChart.Hover(name, time, metric, point.X, y) : "").ToArray()));
+                ("hovertext", points.Select(point => point.Y is { } y ? hover(point.X, y) : "").ToArray()));
             if (FillOf(line) is { } fill)
             {
                 // An outline would show red, or the color of an upper area, even where that is empty.
@@ -60,9 +61,9 @@ internal sealed class PanelLines(Axis time, Axis metric, IReadOnlyList<Series> l
     private Mark MarkOf(Series line)
     {
         var (fill, first) = (FillOf(line), line.Points[0].Y);
-        var outline = line.Points.SelectMany(point => BaseOf(line, point.X) is var low && line.IsDots
-            ? Mark.Box(point.X, point.X, point.Y, point.Y)
-            : [(point.X, fill is null ? point.Y : low, low + point.Y)]);
+        var outline = line.IsDots
+            ? line.Points.SelectMany(point => Mark.Box(point.X, point.X, point.Y, point.Y))
+            : line.Points.Select(point => BaseOf(line, point.X) is var low && fill is null ? (point.X, point.Y, point.Y) : (point.X, low, low + point.Y));
         var isLimit = line.IsTheory && line.Points.All(point => point.Y == first);
         var isNamed = !NeedsLegend && (line.IsTheory || lines.Count(other => !other.IsTheory) > 1);
         var label = isLimit ? $"{line.Name}: {(metric with { Unit = null }).Format(first)}" : line.Name;
@@ -76,8 +77,8 @@ internal sealed class PanelLines(Axis time, Axis metric, IReadOnlyList<Series> l
     private static double ValueOf(IReadOnlyList<(double X, double Y)> points, double x)
     {
         var next = 0;
-        while (next < points.Count - 1 && points[next].X < x)
-            next++;
+        for (var last = points.Count - 1; next < last;)
+            (next, last) = (next + last) / 2 is var middle && points[middle].X < x ? (middle + 1, last) : (next, middle);
         var (from, to) = (points[Math.Max(0, next - 1)], points[next]);
         return to.X <= x || from.X == to.X ? to.Y : double.Lerp(from.Y, to.Y, (x - from.X) / (to.X - from.X));
     }

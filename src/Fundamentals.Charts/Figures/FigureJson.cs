@@ -9,6 +9,9 @@ internal static class FigureJson
 {
     private static readonly Lazy<string> DefaultTemplate = new(() => Write(ChartTemplates.plotly));
 
+    private static readonly Type[] PlainTypes =
+        [typeof(DynamicObj.DynamicObj), typeof(Trace), typeof(Layout), typeof(Config), typeof(Plotly.NET.LayoutObjects.LinearAxis)];
+
     public const int DefaultSize = 600;
 
     /// <summary>Writes <c>{data, layout, config, frames}</c>; <c>frames</c> only where there are some.</summary>
@@ -84,13 +87,52 @@ internal static class FigureJson
     /// <summary>Turns an object of Plotly.NET into JSON.</summary>
     public static JsonNode Parse(object value) => JsonNode.Parse(Write(value))!;
 
-    private static JsonObject Title(IReadOnlyList<string> lines) => new()
+    private static JsonObject Title(string[] lines) => new()
     {
         ["text"] = string.Join("<br>", lines),
 
         // plotly draws the first of several lines half a line higher than a single one, however many they are.
-        ["pad"] = new JsonObject { ["l"] = HouseStyle.TitlePadding, ["t"] = HouseStyle.TitlePadding + (lines.Count > 1 ? HouseStyle.TitleLine / 2 : 0) },
+        ["pad"] = new JsonObject { ["l"] = HouseStyle.TitlePadding, ["t"] = HouseStyle.TitlePadding + (lines.Length > 1 ? HouseStyle.TitleLine / 2 : 0) },
     };
 
-    private static string Write(object value) => JsonConvert.SerializeObject(value, Globals.JSON_CONFIG);
+    /// <summary>Writes the same text as Plotly.NET's serializer.</summary>
+    internal static string Write(object value)
+    {
+        using var text = new StringWriter(System.Globalization.CultureInfo.InvariantCulture);
+        using var writer = new JsonTextWriter(text);
+        Write(writer, value);
+        return text.ToString();
+    }
+
+    // That serializer binds every attribute dynamically, which takes most of a chart's time, so the common kinds skip it.
+    private static void Write(JsonTextWriter writer, object? value)
+    {
+        if (value is null or string or double or int or bool)
+        {
+            writer.WriteValue(value);
+        }
+        else if (value is Array { Rank: 1 } and not byte[] or IEnumerable<Trace>)
+        {
+            writer.WriteStartArray();
+            foreach (var item in (System.Collections.IEnumerable)value)
+                Write(writer, item);
+            writer.WriteEndArray();
+        }
+        else if (Array.IndexOf(PlainTypes, value.GetType()) >= 0)
+        {
+            writer.WriteStartObject();
+            var attributes = ((DynamicObj.DynamicObj)value).Properties.AsEnumerable();
+            foreach (var (name, item) in value is Trace trace ? attributes.Prepend(new("type", trace.type)) : attributes)
+            {
+                writer.WritePropertyName(name);
+                Write(writer, item);
+            }
+
+            writer.WriteEndObject();
+        }
+        else
+        {
+            writer.WriteRawValue(JsonConvert.SerializeObject(value, Globals.JSON_CONFIG));
+        }
+    }
 }

@@ -42,37 +42,38 @@ internal sealed class NotePlaces
             _taken[SliceOf(_x.FractionOf(at) * width)] = ulong.MaxValue;
     }
 
-    /// <summary>Finds where a mark is thickest, or a line is farthest from the others, and by how many pixels.</summary>
+    /// <summary>Finds where a mark is thickest, or a line is farthest from the others, and scores that place.</summary>
     public (double At, double Room) FindClearest(int index)
     {
         const int enough = 45;
         var (mark, top, bottom) = _marks[index];
         var rooms = new double[top.Length];
-        for (var i = 0; i < top.Length; i++)
-        {
-            rooms[i] = top[i] > bottom[i] ? -enough : Math.Min(enough, mark.Fill is null ? enough : bottom[i] - top[i]);
-            foreach (var other in _marks)
-            {
-                if (mark.Fill is null && other.Mark != mark && other.Top[i] <= other.Bottom[i])
-                    rooms[i] = Math.Min(rooms[i], Math.Abs(other.Top[i] - top[i]));
-            }
 
-            if (top[i] <= bottom[i] && (_taken[i] & Bits(top[i] - 30, top[i] + 30)) != 0)
+        // Every fourth slice is enough to judge by.
+        const int stride = 4, reach = 2 * stride;
+        for (var i = 0; i < top.Length; i += stride)
+        {
+            if (top[i] > bottom[i])
+                continue;
+            rooms[i] = Math.Min(enough, mark.Fill is null ? enough : bottom[i] - top[i]);
+            for (var other = 0; other < _marks.Length && mark.Fill is null; other++)
+                rooms[i] = other == index ? rooms[i] : Math.Min(rooms[i], Math.Abs(_marks[other].Top[i] - top[i]));
+            if ((_taken[i] & Bits(top[i] - 30, top[i] + 30)) != 0)
                 rooms[i] /= 4;
         }
 
         // A label is wide, so its neighborhood counts too. Of equal places, the last wins.
-        var (best, most, reach) = (0, double.MinValue, Math.Min(8, (top.Length - 1) / 2));
-        for (var i = 0; i < top.Length; i++)
+        var (best, most) = (0, 0.0);
+        for (var i = 0; i < top.Length; i += stride)
         {
-            var sum = 0.0;
-            for (var k = Math.Max(0, i - reach); k <= Math.Min(top.Length - 1, i + reach); k++)
-                sum += Math.Max(0, rooms[k]);
-            if (top[i] <= bottom[i] && sum + rooms[i] >= most)
-                (best, most) = (i, sum + rooms[i]);
+            var sum = rooms[i];
+            for (var k = Math.Max(0, i - reach); k <= i + reach && k < top.Length; k += stride)
+                sum += rooms[k];
+            if (top[i] <= bottom[i] && sum >= most)
+                (best, most) = (i, sum);
         }
 
-        return (_x.ValueAt((best + 0.5) * Slice / _width), most / ((2 * reach) + 2));
+        return (_x.ValueAt((best + 0.5) * Slice / _width), most);
     }
 
     public PlacedNote Place(ChartNote note, int number)
@@ -84,9 +85,17 @@ internal sealed class NotePlaces
         var (point, text) = (new Spot(x, y), Font.Clean(note.Text, MaxLength));
         var (blocked, area) = Obstacles(isInArea ? own : -1);
         var longestWord = text.Split(' ').Max(Text.WidthOf);
-        var best = WrapWidths.Select(width => Math.Min(Math.Max(width, longestWord + 1), _width - BadgeWidth - Slice))
-            .Select(width => WrapEvenly(text, width, longestWord)).DistinctBy(lines => lines.Count)
-            .Select(lines => Search(point, lines, number > 0, blocked, area)).MinBy(place => place.Cost);
+        (double Cost, Box Box, List<string> Lines, bool IsInside) best = (double.MaxValue, default, [], false);
+        foreach (var width in WrapWidths)
+        {
+            // Each line costs, so a narrower wrapping can't beat a place that is good enough.
+            if (best.Cost <= LineCost * (best.Lines.Count + 1))
+                break;
+            var lines = WrapEvenly(text, Math.Min(Math.Max(width, longestWord + 1), _width - BadgeWidth - Slice), longestWord);
+            if (lines.Count != best.Lines.Count && Search(point, lines, number > 0, blocked, area, best.Cost) is var place && place.Cost < best.Cost)
+                best = place;
+        }
+
         for (var i = SliceOf(best.Box.Left - Slice); i <= SliceOf(best.Box.Right + Slice); i++)
             _taken[i] |= Bits(best.Box.Top, best.Box.Bottom);
         var fill = best.IsInside ? _marks[own].Mark.Fill : null;
@@ -105,30 +114,33 @@ internal sealed class NotePlaces
     }
 
     private (double Cost, Box Box, List<string> Lines, bool IsInside) Search(
-        Spot point, List<string> lines, bool hasBadge, ulong[] blocked, ulong[] area)
+        Spot point, List<string> lines, bool hasBadge, ulong[] blocked, ulong[] area, double least)
     {
         var (width, height) = (lines.Max(Text.WidthOf) + (hasBadge ? BadgeWidth : 0), (lines.Count * LineHeight) + 2.0);
-        var (least, best, isInside) = (double.MaxValue, new Spot(0, 0), false);
+        var (best, isInside) = (new Spot(0, 0), false);
+        var heights = Enumerable.Range(0, Math.Max(1, (int)((_height - height - 2) / Slice)))
+            .Select(i => 6.0 + (i * Slice)).Select(top => (top, Bits(top, top + height), Math.Abs(top + (height / 2) - point.Y))).ToArray();
 
-        // A badge should be next to its point, and a label centered on it.
+        // A badge should be next to its point, and a label centered on it. The search moves outward from there.
         var handle = hasBadge ? 10 : width / 2;
-        for (var left = 2.0; left == 2 || left + width <= _width; left += 2 * Slice)
+        var ideal = Math.Max(2, Math.Min(point.X - handle, _width - width));
+        for (var step = 0; step * Slice < 2 * _width; step++)
         {
-            var dx = Math.Max(0, Math.Max(left - point.X, point.X - left - width));
-            var across = (0.2 * Math.Abs(left + handle - point.X)) + (LineCost * lines.Count);
-            if (dx + across >= least)
+            var left = ideal + ((step + 1) / 2 * (step % 2 == 0 ? 2 : -2) * Slice);
+            var across = Math.Max(0, Math.Max(left - point.X, point.X - left - width))
+                + (0.2 * Math.Abs(left + handle - point.X)) + (LineCost * lines.Count);
+            if (across >= least || (step > 0 && (left < 2 || left + width > _width)))
                 continue;
             var (solid, touched, within) = (0UL, 0UL, ulong.MaxValue);
             for (int i = SliceOf(left - 2), last = SliceOf(left + width + 2); i <= last; i++)
                 (solid, touched, within) = (solid | blocked[i], touched | area[i], within & area[i]);
-            for (var top = 6.0; top + height <= _height; top += Slice)
+            foreach (var (top, bits, distance) in heights)
             {
-                var bits = Bits(top, top + height);
-                var (inside, dy) = ((within & bits) == bits, Math.Abs(top + (height / 2) - point.Y));
-                var overlap = BitOperations.PopCount((inside ? solid : solid | touched) & bits);
-                var cost = across + dx + (inside ? dy / 4 : dy) + (overlap * OverlapCost);
-                if (cost < least)
-                    (least, best, isInside) = (cost, new(left, top), inside);
+                var inside = (within & bits) == bits;
+                var (cost, overlap) = (across + (inside ? distance / 4 : distance), (inside ? solid : solid | touched) & bits);
+                if (cost >= least || (overlap != 0 && (cost += BitOperations.PopCount(overlap) * OverlapCost) >= least))
+                    continue;
+                (least, best, isInside) = (cost, new(left, top), inside);
             }
         }
 
@@ -155,9 +167,14 @@ internal sealed class NotePlaces
     private double HeightOf(int index, double x, bool isMiddle)
     {
         var (_, top, bottom) = _marks[index];
-        var nearest = Enumerable.Range(0, top.Length).Where(i => top[i] <= bottom[i])
-            .DefaultIfEmpty(-1).MinBy(i => Math.Abs(i - SliceOf(x)));
-        return nearest < 0 ? _height : isMiddle ? (top[nearest] + bottom[nearest]) / 2 : top[nearest];
+        for (var (center, step) = (SliceOf(x), 0); step < 2 * top.Length; step++)
+        {
+            var i = center + ((step + 1) / 2 * (step % 2 == 0 ? 1 : -1));
+            if (i >= 0 && i < top.Length && top[i] <= bottom[i])
+                return isMiddle ? (top[i] + bottom[i]) / 2 : top[i];
+        }
+
+        return _height;
     }
 
     /// <summary>Finds a mark's top and bottom in each slice. Where it's absent, the top is below the bottom.</summary>
@@ -170,13 +187,14 @@ internal sealed class NotePlaces
         {
             (double X, double Low, double High) to = (_x.FractionOf(x) * _width, toPixels(low), toPixels(high));
             from = double.IsNaN(from.X) || from.X > to.X ? to : from;
-            for (var i = SliceOf(from.X); !double.IsNaN(x) && i <= SliceOf(to.X); i++)
+            var length = to.X - from.X;
+            for (int i = (int)(from.X / Slice), last = double.IsNaN(x) ? -1 : (int)(to.X / Slice); i <= last; i++)
             {
-                var length = to.X - from.X;
-                var start = length > 0 ? Math.Max(0, ((i * Slice) - from.X) / length) : 0;
-                var end = length > 0 ? Math.Min(1, (((i + 1) * Slice) - from.X) / length) : 1;
-                top[i] = Math.Min(top[i], double.Lerp(from.High, to.High, to.High < from.High ? end : start));
-                bottom[i] = Math.Max(bottom[i], double.Lerp(from.Low, to.Low, to.Low > from.Low ? end : start));
+                var start = i * Slice > from.X ? ((i * Slice) - from.X) / length : 0;
+                var end = (i + 1) * Slice < to.X ? (((i + 1) * Slice) - from.X) / length : 1;
+                var highest = from.High + ((to.High - from.High) * (to.High < from.High ? end : start));
+                var lowest = from.Low + ((to.Low - from.Low) * (to.Low > from.Low ? end : start));
+                (top[i], bottom[i]) = (highest < top[i] ? highest : top[i], lowest > bottom[i] ? lowest : bottom[i]);
             }
 
             from = to;
@@ -185,8 +203,9 @@ internal sealed class NotePlaces
         return (mark, top, bottom);
     }
 
-    private int SliceOf(double x) => Math.Clamp((int)(x / Slice), 0, _taken.Length - 1);
+    // These run for every slice, and the interpreter inlines no call to Math.Clamp.
+    private int SliceOf(double x) => x < 0 ? 0 : (int)((x < _width ? x : _width) / Slice);
 
     private ulong Bits(double top, double bottom) =>
-        (ulong.MaxValue << Math.Clamp((int)(top / _cell), 0, 63)) & (ulong.MaxValue >> (63 - Math.Clamp((int)(bottom / _cell), 0, 63)));
+        (ulong.MaxValue << (top < 0 ? 0 : (int)(top / _cell))) & (ulong.MaxValue >> (bottom >= _height ? 0 : 63 - (int)(bottom / _cell)));
 }

@@ -1,4 +1,5 @@
 using Fundamentals.Charts.Diagrams;
+using Plotly.NET.LayoutObjects;
 using Item = DynamicObj.DynamicObj;
 
 namespace Fundamentals.Charts;
@@ -145,7 +146,7 @@ internal sealed class SheetLayout
         return bands;
     }
 
-    private Item DrawColumn(int column)
+    private LinearAxis DrawColumn(int column)
     {
         var (run, left, xref) = (_sheet.Columns[column], column * (_share + ColumnGap), Sheet.AxisName("x", column));
         if (HeadingOf(run) is [_, ..] heading)
@@ -173,7 +174,7 @@ internal sealed class SheetLayout
         return column > 0 ? axis.With(("matches", "x")) : axis;
     }
 
-    private Item DrawRow(int index)
+    private LinearAxis DrawRow(int index)
     {
         var (row, top) = (_sheet.Rows[index], _tops[index]);
         var (name, detail, height) = (NameOf(row), DetailOf(row), LabelHeightOf(row));
