@@ -114,9 +114,12 @@ internal sealed class SheetLayout
             var placed = notes.ConvertAll(one => (one.Column, Note: panels[one.Column].Place(one.Note, one.Number)));
             foreach (var (index, mark) in named)
             {
-                var (column, (at, room)) = panels.Select(panel => panel.FindClearest(index)).Index().MaxBy(one => one.Item.Room);
+                // An area's size comes from its data, because on a slope even an empty one takes up room.
+                double SizeIn(int column) => row.Marks[column][index].Outline.Sum(slice => slice.High - slice.Low);
+                var (column, (at, _)) = panels.Select(panel => panel.FindClearest(index)).Index()
+                    .MaxBy(one => mark.Fill is null ? one.Item.Room : SizeIn(one.Index));
                 var label = new ChartNote(row.Marks[column][index].Label!, at, mark.Name) { IsLabel = true };
-                if (mark.Fill is null || room > 0)
+                if (mark.Fill is null || SizeIn(column) > 0)
                     placed.Add((column, panels[column].Place(label, 0)));
             }
 

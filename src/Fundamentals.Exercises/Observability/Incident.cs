@@ -88,14 +88,30 @@ public sealed class Incident
         });
         simulation.RunUntil(TimeSpan.FromMinutes(1));
         return (
-            Dashboard(
-                "Wednesday: orders are placed but not paid",
-                (new Axis("order rate", "orders/s"), [.. Lines(telemetry.Metrics.PerSecond("placed")), .. Lines(telemetry.Metrics.PerSecond("paid"))]),
-                (new Axis("deliveries to payment", "messages/s"), Named("delivered", telemetry.Metrics.PerSecond("deliveries"))),
-                (new Axis("p95 service time of the bank", "ms"), Named("bank", telemetry.Metrics.Percentile("service_time", Slowest))),
-                (new Axis("message age at delivery", "s"), Named("age", telemetry.Metrics.Value("age")))),
+            DrawStoppedPayments(telemetry.Metrics),
             WaterfallChart.Of(TraceOf(telemetry, at: 40, _ => true), "The trace of an order placed at 40 s"),
             telemetry.Logs.Lines);
+    }
+
+    // The sentences state only what was measured, because finding the cause is the exercise.
+    private static Picture DrawStoppedPayments(MetricRecorder metrics)
+    {
+        var deliveries = Named("delivered", metrics.PerSecond("deliveries"));
+        var age = Named("age", metrics.Value("age"));
+        var bank = Named("bank", metrics.Percentile("service_time", Slowest));
+        var paid = Lines(metrics.PerSecond("paid"));
+        var stop = paid[0].Points.Last(point => point.Y > 0).X;
+        var (later, delivered) = (stop + 15, deliveries[0].Points);
+        return Dashboard(
+            $"Wednesday: orders keep coming, but none is paid after {stop} s",
+            (new Axis("deliveries to payment", "messages/s"), deliveries),
+            (new Axis("message age at delivery", "seconds"), age),
+            (new Axis("bank's p95 service time", "ms"), bank),
+            (new Axis("orders", "per second"), [.. Lines(metrics.PerSecond("placed")), paid[0] with { IsArea = true }]))
+            .WithNotes(
+                new($"Deliveries fall from {delivered[0].Y} to {delivered[^1].Y} per second.", later, "delivered"),
+                new($"The last one is {age[0].Points[^1].Y:F0} s old.", age[0].Points[^1].X, "age"),
+                new($"The bank reports nothing after {bank[0].Points[^1].X} s.", bank[0].Points[^1].X, "bank"));
     }
 
     private static (Picture Metrics, Picture Trace, IReadOnlyList<LogLine> Logs) EndlessOutage()

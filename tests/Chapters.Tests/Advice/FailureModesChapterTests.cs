@@ -9,7 +9,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         int CountRuns(Action<Shop> start, Func<Shop, bool> condition, int load = 70, int retries = 1, int seconds = 40) =>
             Enumerable.Range(1, 20).Count(seed =>
             {
-                var shop = new Shop("Sale", workers: 10, healthyDisk, (ulong)seed);
+                var shop = new Shop("", workers: 10, healthyDisk, (ulong)seed);
                 start(shop);
                 shop.AddCustomers(load, 2.Seconds, retries);
                 SlowDownDisk(shop, 10.Seconds, 20.Seconds);
@@ -50,8 +50,11 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     [InlineData("Serve(shop)", "!IsUp(run, 21, 40) && IsUp(run, 75, 40)", "load: 40, seconds: 80")]
     [InlineData("Shed(shop, 2)", "!IsUp(run, 35)")]
     [InlineData("Shed(shop, 0.5)", "IsUp(run, 22) && run.Wasted == 0")]
+    [InlineData("Shed(shop, 0.5)", "IsUp(run, 22, 95) && run.Wasted == 0", "load: 95, seconds: 27")]
+    [InlineData("Shed(shop, 0.5)", "run.Lost == 0 && run.Wasted == 0", "load: 2")]
     [InlineData("Shed(shop, 2); shop.Enqueue = AddAtFront", "IsUp(run, 22)")]
     [InlineData("Serve(shop); shop.Enqueue = (queue, request) => AddIfRoom(queue, request, 100)", "IsUp(run, 23)")]
+    [InlineData("Serve(shop); shop.Enqueue = (queue, request) => AddIfRoom(queue, request, 100)", "IsUp(run, 23, 95)", "load: 95")]
     [Trait("Runs", "InFull")]
     public async Task Shop_OnEverySeed_EndsAsTheTextSays(string start, string condition, string traffic = "retries: 1") =>
         Assert.Equal("20", await chapter.RunAsync($"CountRuns(shop => {{ {start}; }}, run => {condition}, {traffic})"));
@@ -119,7 +122,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         Assert.Equal(wastes, "" != await chapter.RunAsync($$"""
             Unstaged.FailingSeeds(10, 20.Seconds, faults =>
             {
-                var shop = new Shop("Sale", workers: 10, healthyDisk, faults.Seed);
+                var shop = new Shop("", workers: 10, healthyDisk, faults.Seed);
                 Shed(shop, {{maxWaitMs}} / 1000.0);
                 shop.AddCustomers(70, 2.Seconds, retries: 1);
                 shop.Sim.AddNode("other", new Server(TimeSpan.Zero));
@@ -146,7 +149,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         """));
 
     [Theory]
-    [InlineData("cures-chart", "limit: 100", "limit: 300", "Bounded: is still down")]
+    [InlineData("cures-chart", "limit: 100", "limit: 300", "a bounded queue: is still down")]
     [InlineData("phi-price", "minDeviationMs: 10", "minDeviationMs: 100", "2.82 s       0.2")]
     [InlineData("policy-chart", "b.ErrorRate = 1", "b.ErrorRate = 0.5", "15 (b is slow), 42 (b returns errors)")]
     public async Task Cell_ChangedAsThePromptSays_ShowsTheEffect(string cell, string from, string to, string expected)
@@ -181,7 +184,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         Assert.Equal("5", await chapter.RunAsync("""
             int MeasureStall(CircuitBreakerStrategyOptions options, int seed)
             {
-                var shop = new Shop("Polly", workers: 10, healthyDisk, (ulong)seed);
+                var shop = new Shop("", workers: 10, healthyDisk, (ulong)seed);
                 Serve(shop, WithPolly(options));
                 shop.AddCustomers(70, 2.Seconds, retries: 0);
                 SlowDownDisk(shop, 30.Seconds, 60.Seconds);
@@ -192,13 +195,56 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
             """));
     }
 
+    [Fact]
+    public async Task RecommendedDefaults_AtAnyTraffic_LoseNoCustomerAndOpenTheBreaker()
+    {
+        await chapter.RunCellsAsync("polly", "polly-chart", "defaults");
+
+        Assert.Equal("", await chapter.RunAsync("""
+            string.Join(' ', new[] { 2, 5, 30, 70 }.Where(load => RunWithDefaults(load) is var run
+                && (run.Lost > 0 || run.MostStuck > 3 || run.Seconds[41..44].Any(second => second.Stuck > 0))))
+            """));
+    }
+
+    [Theory]
+    [InlineData(70, 3)]
+    [InlineData(1, 1000)]
+    [Trait("Runs", "InFull")]
+    public async Task TunedBreaker_BehindABulkheadOrOnAQuietServer_StaysClosed(int load, int maxCalls)
+    {
+        await chapter.RunCellsAsync("polly", "polly-chart");
+
+        Assert.Equal("Closed", await chapter.RunAsync($$"""
+            var (limit, tunedState) = (new Bulkhead({{maxCalls}}), "Closed");
+            tuned.OnOpened = async _ => tunedState = "Open";
+            var tunedBreaker = WithPolly(tuned);
+            RunLongFault("", worker => limit.Execute(worker, tunedBreaker), {{load}});
+            tunedState
+            """));
+    }
+
+    [Theory]
+    [InlineData("", "with a slow disk or no fault")]
+    [InlineData("edited.Sim.Faults.Isolate(\"Recommendations\");", "Fault: Isolate Recommendations, from 0 s")]
+    [InlineData("edited.Sim.Network.Install(new MessageFaults { Loss = 0.1 });", "Fault: lossy network")]
+    public async Task Chart_WithAnotherFault_NamesTheFaultThatHappened(string fault, string expected) =>
+        Assert.Contains(expected, await chapter.RunAsync($$"""
+            var (usual, edited) = (OpenShop("no defense", TryRecommend), OpenShop("no defense", TryRecommend));
+            SlowDownDisk(usual, 1.Seconds, 1.1.Seconds);
+            {{fault}}
+            usual.RunUntil(5.Seconds);
+            edited.RunUntil(5.Seconds);
+            Compare(["workers"], usual, edited)
+            """));
+
     public sealed class Chapter() : ReaderSession("08-failure-modes.ipynb")
     {
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "service", "recommend", "queue", "worker", "customers", "shop-run", "shop-draw", "cascade-runs",
-                "bulkhead", "breaker", "storm-run", "shedding", "cures", "fleet-run", "policy", "beats", "phi-run");
+                "setup", "service", "recommend", "queue", "worker", "customers", "shop-run", "shop-explain", "shop-draw",
+                "cascade-runs", "bulkhead", "breaker", "storm-run", "shedding", "cures", "fleet-run", "policy", "beats",
+                "phi-run");
             await RunAsync(UnstagedFaults.Cell);
             await RunAsync(Helpers);
         }

@@ -72,6 +72,19 @@ public sealed class HttpTimeoutTests : IDisposable
     }
 
     [Fact]
+    public async Task ClientTimeout_HoweverOften_DoesNotOpenTheBreaker()
+    {
+        var client = CreateClient(client =>
+        {
+            client.AddStandardResilienceHandler(options => options.CircuitBreaker.MinimumThroughput = 2);
+            client.ConfigureHttpClient(http => http.Timeout = TimeSpan.FromMilliseconds(100));
+        });
+
+        for (var call = 0; call < 4; call++)
+            await Assert.ThrowsAsync<TaskCanceledException>(() => GetAsync(client));
+    }
+
+    [Fact]
     public async Task ClientTimeout_WhileTheCallerStreamsTheBody_HasNoEffect()
     {
         var client = CreateClient(client => client.ConfigureHttpClient(http => http.Timeout = TimeSpan.FromSeconds(3)));

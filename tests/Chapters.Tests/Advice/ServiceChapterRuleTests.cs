@@ -17,17 +17,17 @@ public sealed class ServiceChapterRuleTests(
         IClassFixture<CachingChapterTests.Chapter>
 {
     [Theory]
-    [InlineData("bulkhead helper-chart", "new(maxCalls)", "new(1000)", "Bulkhead: is still down")]
-    [InlineData("bulkhead helper-chart", "slots.Release();", "", "at once: 0 with a bulkhead")]
-    [InlineData("breaker helper-chart", "return false;", "{ }", "Circuit breaker: is still down")]
-    [InlineData("shedding expired-chart", "> maxWait", "> maxWait / 4", "The shop is down until")]
+    [InlineData("bulkhead helper-chart", "new(maxCalls)", "new(1000)", "a bulkhead: is still down")]
+    [InlineData("bulkhead helper-chart", "slots.Release();", "", "A bulkhead lets 0 of the workers")]
+    [InlineData("breaker helper-chart", "return false;", "{ }", "a breaker: is still down")]
+    [InlineData("shedding expired-chart", "> maxWait", "> maxWait / 4", "The shop is back at")]
     public Task FailureModes_RuleBroken_ChangesTheExperiment(string cells, string rule, string broken, string result) =>
         AssertChangesAsync(failureModes, "08-failure-modes.ipynb", cells, rule, broken, result);
 
     // The chart's text gives only the highest point, so this reads the plotted line, whose second bump is one worker.
     [Theory]
     [InlineData("state = State.HalfOpen;", "state = State.Closed;")]
-    [InlineData("openUntil = worker.Now + breakDuration", "(openUntil, consecutiveFailures) = (worker.Now + breakDuration, 0)")]
+    [InlineData("state = State.HalfOpen;", "(state, consecutiveFailures) = (State.HalfOpen, 0);")]
     public async Task Breaker_WithMoreThanOneTrial_DrawsASecondStall(string rule, string broken)
     {
         await failureModes.RunAsync(failureModes.Source("breaker").Replace(rule, broken, StringComparison.Ordinal));

@@ -53,6 +53,15 @@ public sealed class DashboardRunTests
     }
 
     [Fact]
+    public void OfRuns_EmptyAreaOnASlope_IsNotNamed()
+    {
+        Series served = new("served", [(0, 90), (1, 0), (30, 90)]) { IsArea = true };
+        Series wasted = new("wasted", [(0, 0), (1, 0), (30, 0)]) { IsArea = true };
+
+        Assert.Equal(["served"], Texts(Draw(new DashboardRun("", (new("load"), [served, wasted]))), "label"));
+    }
+
+    [Fact]
     public void OfRuns_UsualNames_KeepTheirColorsWhateverElseIsDrawn()
     {
         static JsonNode[] Looks(params string[] names) =>

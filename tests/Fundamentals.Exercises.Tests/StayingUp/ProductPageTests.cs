@@ -37,6 +37,33 @@ public sealed class ProductPageTests
         Assert.All(log.ByMinute, minute => Assert.Equal(["fresh", "fresh", "default", "fresh", "fresh", "fresh"], minute.Parts.Select(part => part.Seen)));
     }
 
+    [Theory]
+    [InlineData(300, true, "“stock” fails, so every page fails", "without a fault")]
+    [InlineData(300, false, "whole page: 30 of 30", "(1)")]
+    [InlineData(1, false, "Even without a fault, every page fails", "Fault:")]
+    public void DrawCustomers_BlamesAFaultOnlyIfThereIsOne(int timeoutMs, bool crashes, string said, string notSaid)
+    {
+        void AddFaults(Simulation sim) => sim.At(TimeSpan.FromMinutes(crashes ? 9.5 : 60), () => sim.Faults.Crash("stock"));
+        var log = ProductPage.Open(
+            shop => part => shop.Call<string>(part, "book 7", TimeSpan.FromMilliseconds(timeoutMs)),
+            AddFaults, customerEvery: TimeSpan.FromMinutes(1), deadline: TimeSpan.FromMilliseconds(300));
+
+        var text = ProductPage.DrawCustomers("Pages", ("run", log)).AltText;
+
+        Assert.Contains(said, text);
+        Assert.DoesNotContain(notSaid, text);
+    }
+
+    [Fact]
+    public void DrawParts_OfAFailedPage_MarksOnlyThePartThatFailed()
+    {
+        var log = ProductPage.Open(shop => part => shop.Call<string>(part, "book 7", TimeSpan.FromMilliseconds(300)));
+
+        Assert.Contains(
+            "9: title fresh, price fresh, stock fresh, reviews failed, similar fresh, delivery fresh, Ann's page failed;",
+            ProductPage.DrawParts("Parts", log).AltText);
+    }
+
     [Fact]
     public void Open_DesignWithABug_Throws() => Assert.Contains(
         "hm",

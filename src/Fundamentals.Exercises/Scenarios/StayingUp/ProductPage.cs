@@ -1,3 +1,4 @@
+using Fundamentals.Charts;
 using Fundamentals.Networking;
 using Fundamentals.Simulator;
 using Polly;
@@ -46,7 +47,7 @@ public static partial class ProductPage
         ArgumentNullException.ThrowIfNull(design);
         ArgumentNullException.ThrowIfNull(addFaults);
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(customerEvery, TimeSpan.Zero);
-        var simulation = new Simulation(seed: 1, new SimulationOptions { Trace = false, Link = new() { Latency = Latency.LogNormal(TimeSpan.FromMilliseconds(10), 0.3) } });
+        var simulation = new Simulation(seed: 1, new SimulationOptions { Link = new() { Latency = Latency.LogNormal(TimeSpan.FromMilliseconds(10), 0.3) } });
         foreach (var part in Parts)
             simulation.AddNode(part, new Service());
         var log = new PageLog();
@@ -60,23 +61,26 @@ public static partial class ProductPage
         });
         addFaults(simulation);
         simulation.Run();
+        log.Faults = FindFaults(simulation);
         return log;
     }
 
     private static async Task Visit(Client shop, Func<string, Task<string>> load, TimeSpan deadline, PageLog log)
     {
         var start = shop.Now;
-        string[]? shown;
+        var loads = Parts.Select(async part => await load(part)).ToArray();
+        Exception? failure = null;
         try
         {
-            shown = await Task.WhenAll(Parts.Select(load));
+            await Task.WhenAll(loads);
         }
         catch (Exception error) when (error is TimeoutException or ExecutionRejectedException or HttpRequestException or OperationCanceledException)
         {
-            shown = null;
+            failure = error;
         }
 
-        log.Add(start, shop.Now - start <= deadline ? shown : null);
+        var parts = Array.ConvertAll(loads, part => part.IsCompletedSuccessfully ? part.Result : None);
+        log.Add(new(start, parts, failure, IsLate: shop.Now - start > deadline));
     }
 
     private sealed class Service : IStateMachine
@@ -88,30 +92,39 @@ public static partial class ProductPage
 /// <summary>What the customers of a <see cref="ProductPage"/> got.</summary>
 public sealed class PageLog
 {
-    private readonly List<(TimeSpan At, string[]? Shown)> _pages = [];
+    private readonly List<PageVisit> _visits = [];
 
     /// <summary>Gets what each customer got, one of <see cref="ProductPage.Outcomes"/>, and when they came.</summary>
-    public IReadOnlyList<(TimeSpan At, string Outcome)> Pages => [.. _pages.OrderBy(page => page.At).Select(page => (page.At, OutcomeOf(page.Shown)))];
+    public IReadOnlyList<(TimeSpan At, string Outcome)> Pages => [.. Visits.Select(visit => (visit.At, visit.Outcome))];
 
     /// <summary>Gets for each minute what most customers saw of each part: <see cref="ProductPage.Fresh"/>, the word for what was in its place, or <see cref="ProductPage.None"/>.</summary>
     public IEnumerable<(string Minute, IEnumerable<(string Part, string Seen)> Parts)> ByMinute =>
-        from page in _pages
-        group page.Shown by (int)page.At.TotalMinutes into minute
+        from visit in _visits
+        group visit.Outcome == ProductPage.None ? null : visit.Parts by (int)visit.At.TotalMinutes into minute
         orderby minute.Key
         select ($"{minute.Key}", ProductPage.Parts.Select((part, i) => (part, MostCommon(minute.Select(shown => shown?[i] ?? ProductPage.None)))));
 
+    internal IReadOnlyList<FaultPeriod> Faults { get; set; } = [];
+
+    internal IEnumerable<PageVisit> Visits => _visits.OrderBy(visit => visit.At);
+
     /// <summary>Counts the customers with an outcome.</summary>
     /// <param name="outcome">One of <see cref="ProductPage.Outcomes"/>.</param>
-    public int Count(string outcome) => _pages.Count(page => OutcomeOf(page.Shown) == outcome);
+    public int Count(string outcome) => _visits.Count(visit => visit.Outcome == outcome);
 
-    internal void Add(TimeSpan at, string[]? shown) => _pages.Add((at, shown));
+    internal static string MostCommon(IEnumerable<string> words) => words.CountBy(word => word).MaxBy(word => word.Value).Key;
 
-    private static string OutcomeOf(string[]? shown) => shown switch
-    {
-        null => ProductPage.None,
-        _ when Array.TrueForAll(shown, part => part == ProductPage.Fresh) => ProductPage.Whole,
-        _ => ProductPage.Partial,
-    };
+    internal void Add(PageVisit visit) => _visits.Add(visit);
+}
 
-    private static string MostCommon(IEnumerable<string> words) => words.CountBy(word => word).MaxBy(word => word.Value).Key;
+/// <summary>One customer's page load. A part that failed is <see cref="ProductPage.None"/>.</summary>
+internal sealed record PageVisit(TimeSpan At, string[] Parts, Exception? Error, bool IsLate)
+{
+    public string Outcome => Error is not null || IsLate ? ProductPage.None
+        : Array.TrueForAll(Parts, part => part == ProductPage.Fresh) ? ProductPage.Whole
+        : ProductPage.Partial;
+
+    public string FirstGap => ProductPage.Parts[Array.FindIndex(Parts, part => part != ProductPage.Fresh)];
+
+    public string FirstFailure => ProductPage.Parts[Array.IndexOf(Parts, ProductPage.None)];
 }
