@@ -222,6 +222,17 @@ public sealed class ServiceRunTests
         ServiceRun.Of(Payments, ShopDesign.AllLocal.Payments, RegionLoss).DrawWorstMoment().AltText);
 
     [Fact]
+    public void RequestsIn_StockOnACrdt_MarksEachSaleThatOversells()
+    {
+        var run = ServiceRun.Of(Stock, ShopDesign.AllLocal.Stock, Partition);
+
+        var marked = run.RequestsIn("Frankfurt", "London", "Washington DC").Where(request => request.IsViolation).ToList();
+
+        Assert.NotEmpty(marked);
+        Assert.Equal(run.Count(Never.Oversell), marked.Count(request => request.IsServed));
+    }
+
+    [Fact]
     public void SuccessRateIn_APartition_ShowsWhichSideIsServed()
     {
         static double InSeventhSecond(ReplicationMode mode, string city) =>
