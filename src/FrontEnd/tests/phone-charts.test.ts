@@ -62,6 +62,6 @@ test("sentences leave the plot in the order of their numbers, and their badges m
   const sentences = fitToPhone(figure, 390);
 
   assert.deepEqual(sentences.map(({ text }) => text), ["first of two", "second"]);
-  assert.deepEqual(figure.layout.annotations!.map(({ xshift }) => xshift), [0, 0, 0]);
-  assert.deepEqual(figure.layout.shapes!.map(({ path }) => path), ["M-9,11L9,11"]);
+  assert.deepEqual(figure.layout.annotations!.map(({ xshift }) => xshift), [-10, -10, 0]);
+  assert.deepEqual(figure.layout.shapes!.map(({ path }) => path), ["M-19,11L-1,11"]);
 });

@@ -131,6 +131,16 @@
     annotations.length > 6 || annotations.some(({ name }) => name === "label") || data.length > 7 || yaxis?.type === "category"
     || data.some(({ orientation, text, mode = "", y }) => (orientation === "h" && text) || mode.includes("text") || (Array.isArray(y) && typeof y[0] === "string"));
 
+  // Applies a slider's step as plotly.js would: null removes an attribute, and only some lists merge item by item.
+  const merge = (base, change, key) => {
+    if (change === null || typeof change !== "object") return change ?? undefined;
+    if (Array.isArray(change)) {
+      return ["data", "annotations", "shapes"].includes(key) ? change.map((item, at) => merge(base?.[at], item)) : change;
+    }
+    const changed = Object.entries(change).map(([name, value]) => [name, merge(base?.[name], value, name)]);
+    return { ...base, ...Object.fromEntries(changed) };
+  };
+
   const draw = async (chart) => {
     const plot = chart.querySelector(".plot");
     const figure = JSON.parse(chart.querySelector('script[type="application/json"]').textContent);
@@ -139,6 +149,8 @@
     const caption = element("figcaption");
     const annotations = figure.layout.annotations ?? [];
     const panels = annotations.filter((annotation) => annotation.clicktoshow);
+    // Notes are placed for each step and each width, so such a chart is painted anew instead of animated.
+    const hasNotes = annotations.some(({ name }) => name === "row");
     let step = null;
     let choose = () => {};
 
@@ -152,8 +164,9 @@
         narrow.removeEventListener("change", paint);
         return window.removeEventListener("themechange", paint);
       }
-      const { data, layout } = window.book.isDark() ? inDark(figure) : figure;
-      const themed = (figure.frames ?? []).map((frame) => (window.book.isDark() ? inDark(frame) : frame));
+      const current = hasNotes && step !== null ? merge(figure, frames.get(step)) : figure;
+      const { data, layout } = window.book.isDark() ? inDark(current) : current;
+      const themed = (hasNotes ? [] : figure.frames ?? []).map((frame) => (window.book.isDark() ? inDark(frame) : frame));
       const bare = themed.map(({ layout: { title, height, margin, ...rest } = {}, ...frame }) => ({ ...frame, layout: rest }));
       // Drawn anew, since plotly.js writes into what it is given, and keeps frames of before.
       const copy = structuredClone({ data, layout: withoutControls(layout), frames: bare, config: { ...figure.config, ...config } });
@@ -165,7 +178,7 @@
         window.phoneCharts.spreadLabels(plot);
         plot.on("plotly_afterplot", () => window.phoneCharts.spreadLabels(plot));
       }
-      if (step !== null) await toStep();
+      if (step !== null && !hasNotes) await toStep();
       hasDrawn?.();
       // The frame's content may have changed its width, and book.js updates its shadows on scroll.
       plot.parentElement.dispatchEvent(new Event("scroll"));
@@ -182,7 +195,8 @@
     if (figure.layout.sliders) {
       addSlider(chart, figure.layout.sliders[0], (frame) => {
         step = frame;
-        toStep();
+        if (hasNotes) paint();
+        else toStep();
         showTitle(caption, titleNow());
         const text = frames.get(step)?.layout?.meta?.alt;
         if (text) plot.setAttribute("aria-label", text);

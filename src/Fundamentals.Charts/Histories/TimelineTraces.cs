@@ -15,7 +15,7 @@ internal sealed class TimelineTraces(TimelineWindow window, TimelineScale scale,
     private const double HalfLetter = 0.12;
 
     private static readonly string OkColor = Palette.Colors[5];
-    private static readonly string EvidenceColor = Palette.Colors[1];
+    private static readonly string EvidenceColor = Palette.Harm;
     private static readonly string UnknownColor = Palette.Colors[4];
 
     public IEnumerable<Trace> All()

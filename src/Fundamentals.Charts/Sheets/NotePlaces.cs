@@ -83,7 +83,7 @@ internal sealed class NotePlaces
         var isInArea = own >= 0 && note.IsLabel && _marks[own].Mark.Fill is not null;
         var y = own >= 0 ? HeightOf(own, x, isInArea) : _marks.Select((_, i) => HeightOf(i, x, false)).Append(_height).Min();
         var (point, text) = (new Spot(x, y), Font.Clean(note.Text, MaxLength));
-        var (blocked, area) = Obstacles(isInArea ? own : -1);
+        var (blocked, area) = Obstacles(isInArea ? own : -1, isLimit: own >= 0 && _marks[own].Mark is { Color: Palette.Reference, Fill: null });
         var longestWord = text.Split(' ').Max(Text.WidthOf);
         (double Cost, Box Box, List<string> Lines, bool IsInside) best = (double.MaxValue, default, [], false);
         foreach (var width in WrapWidths)
@@ -147,17 +147,19 @@ internal sealed class NotePlaces
         return (least, new Box(best.X, best.Y, width, height), lines, isInside);
     }
 
-    private (ulong[] Blocked, ulong[] Area) Obstacles(int own)
+    // A limit often runs through a pale area, and its label has to stay with it.
+    private (ulong[] Blocked, ulong[] Area) Obstacles(int own, bool isLimit)
     {
         var (blocked, area) = ((ulong[])_taken.Clone(), new ulong[_taken.Length]);
-        foreach (var (index, (_, top, bottom)) in _marks.Index())
+        foreach (var (index, (mark, top, bottom)) in _marks.Index())
         {
+            var end = isLimit && mark.Fill is not (null or Palette.Harm) ? top : bottom;
             for (var i = 0; i < top.Length; i++)
             {
                 if (top[i] <= bottom[i] && index == own)
                     area[i] = Bits(top[i], bottom[i]);
                 else if (top[i] <= bottom[i])
-                    blocked[i] |= Bits(top[i] - 2, bottom[i] + 1);
+                    blocked[i] |= Bits(top[i] - 2, end[i] + 1);
             }
         }
 

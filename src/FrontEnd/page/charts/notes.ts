@@ -18,13 +18,16 @@ const countLines = (text = ""): number => text.split("<br>").length;
 /** Puts a badge right above or below its point, on the side where its sentence was. */
 const badgeShift = (shift = 0): number => (shift < 0 ? -1 : 1) * (badgeRadius + 2);
 
+/** A badge leans toward its former place, which keeps it inside the plot when its point is at an edge. */
+const badgeLean = (shift: number): number => Math.max(-badgeRadius - 1, Math.min(badgeRadius + 1, shift));
+
 function move(annotation: Annotation, scale: number, headingLength: number): void {
   const { name, text = "", xshift = 0, yshift } = annotation;
   if (name === "row" || name === "detail") {
     const side = name === "row" ? { x: 0, xanchor: "left" } : { x: 1, xanchor: "right" };
     Object.assign(annotation, side, { text: oneLine(text), xshift: 0, yshift: 4, yanchor: "bottom" });
   } else if (name === "number") {
-    Object.assign(annotation, { xshift: 0, yshift: badgeShift(yshift) });
+    Object.assign(annotation, { xshift: badgeLean(xshift), yshift: badgeShift(yshift) });
   } else if (name === "label") {
     // The label will be wrapped again, and then grow upward, away from its point.
     const bottom = (yshift ?? 0) - countLines(text) * lineHeight;
@@ -40,7 +43,8 @@ function moveShape(shape: Shape, scale: number): void {
   if (shape.name !== "badge") return;
   // The path starts at the circle's left end.
   const [left = 0, middle = 0] = shape.path!.match(/-?\d+/g)!.map(Number);
-  shape.path = shape.path!.replace(point, (_, x, y) => `${x - left - badgeRadius},${y - middle + badgeShift(middle)}`);
+  const [right, up] = [badgeLean(left + badgeRadius) - left - badgeRadius, badgeShift(middle) - middle];
+  shape.path = shape.path!.replace(point, (_, x, y) => `${Number(x) + right},${Number(y) + up}`);
 }
 
 /**

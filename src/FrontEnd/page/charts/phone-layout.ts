@@ -102,9 +102,7 @@ function fitMargins(figure: Figure, width: number, rise: number): void {
   const newTop = (hasHeading ? 34 : 14) + rise;
   const plotHeight = layout.polar ? width - 50 : (layout.height ?? 420) - top - bottom;
   const hasLabelsOnRight = right > 100;
-  // Under a slider, row labels may have stayed on the left.
-  const left = layout.annotations?.some(({ name, xshift }) => name === "row" && xshift) ? layout.margin?.l : 8;
-  layout.margin = { l: left, r: hasLabelsOnRight ? 52 : 12, t: newTop, b: Math.min(bottom, 44) };
+  layout.margin = { l: 8, r: hasLabelsOnRight ? 52 : 12, t: newTop, b: Math.min(bottom, 44) };
   layout.height = Math.round(newTop + plotHeight + Math.min(bottom, 44) + legendHeight(figure, width));
 }
 
@@ -124,9 +122,11 @@ function fitLayout(layout: Layout, figure: Figure, width: number): void {
 /** Changes the figure in place to fit the given width in pixels. Returns the sentences to list below it. */
 export function fitToPhone(figure: Figure, width: number): Sentence[] {
   const { data, layout, frames } = figure;
-  // A slider's steps address annotations by position, so its sentences have to stay.
-  const hasSteps = frames.some((frame) => frame.layout?.annotations);
-  const { sentences, rise } = hasSteps ? { sentences: [], rise: 0 } : fitNotes(layout, width, charactersIn(width * plotShare));
+  const { sentences, rise } = fitNotes(layout, width, charactersIn(width * plotShare));
+  // The ticks at the ends of neighboring columns would touch.
+  for (const axis of layout.xaxis2 ? axesOf(layout, "x") : []) {
+    if (Array.isArray(axis.domain) && axis.domain[1] < 0.99) axis.domain[1] -= 0.04;
+  }
   for (const trace of [...data, ...frames.flatMap((frame) => frame.data ?? [])]) fitTrace(trace, width);
   for (const frame of frames) {
     delete frame.layout?.legend;
