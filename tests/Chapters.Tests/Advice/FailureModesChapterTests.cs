@@ -195,6 +195,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
             """));
     }
 
+    // Once the breaker is open, only its trial call waits.
     [Fact]
     public async Task RecommendedDefaults_AtAnyTraffic_LoseNoCustomerAndOpenTheBreaker()
     {
@@ -202,7 +203,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
 
         Assert.Equal("", await chapter.RunAsync("""
             string.Join(' ', new[] { 2, 5, 30, 70 }.Where(load => RunWithDefaults(load) is var run
-                && (run.Lost > 0 || run.MostStuck > 3 || run.Seconds[41..44].Any(second => second.Stuck > 0))))
+                && (run.Lost > 0 || run.MostStuck > 3 || run.Seconds[42..60].Any(second => second.Stuck > 1))))
             """));
     }
 
