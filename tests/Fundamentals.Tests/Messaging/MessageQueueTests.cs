@@ -2,7 +2,6 @@ using Fundamentals.Faults;
 using Fundamentals.Messaging;
 using Fundamentals.Networking;
 using Fundamentals.Simulator;
-using Fundamentals.Tracing;
 
 namespace Fundamentals.Tests.Messaging;
 
