@@ -153,7 +153,8 @@ internal sealed class Canvas(double width)
 
     public void Outline(Box box, Ink ink, double radius) => _shapes
         .Append(Invariant, $"<rect x=\"{Px(box.Left)}\" y=\"{Px(box.Top)}\" width=\"{Px(box.Width)}\"")
-        .Append(Invariant, $" height=\"{Px(box.Height)}\" rx=\"{Exact(radius)}\" fill=\"none\"{Stroke(ink, 2.5, false)}/>\n");
+        .Append(Invariant, $" height=\"{Px(box.Height)}\" rx=\"{Exact(radius)}\"")
+        .Append(Invariant, $" fill=\"none\"{Stroke(ink, 2.5, false)}/>\n");
 
     public void Line(Spot from, Spot to, Ink ink, double thickness = 1, bool isDashed = false) => _shapes.Append(
         Invariant,

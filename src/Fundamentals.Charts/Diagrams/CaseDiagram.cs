@@ -112,7 +112,7 @@ public static class CaseDiagram
                 left + (box.X * (InnerWidth - _boxWidth)), _rows[box.Row].Top, _boxWidth, _rows[box.Row].Height);
             Box Find(string name) => PlaceOf(one.Boxes.First(box => box.Name == name));
             foreach (var (index, group) in one.Boxes.SelectMany(box => box.Groups).Distinct().Take(2).Index())
-                DrawLoop(group, [.. one.Boxes.Where(box => box.Groups.Contains(group)).Select(PlaceOf)], isAbove: index == 0);
+                DrawLoop(group, [.. one.Boxes.Where(box => box.Groups.Contains(group)).Select(PlaceOf)], index == 0);
             foreach (var box in one.Boxes)
                 DrawBox(box, PlaceOf(box));
             foreach (var arrow in one.Arrows)

@@ -105,7 +105,8 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
         List<double> MeasureOutagesMs(int size, int crashes, int commandsPerSecond, int latencyMs = 10) =>
         [
             .. Enumerable.Range(1, 15)
-                .Select(seed => MeasureOutageMs(seed, size, crashes, commandsPerSecond, latencyMs) ?? double.MaxValue).Order(),
+                .Select(seed => MeasureOutageMs(seed, size, crashes, commandsPerSecond, latencyMs) ?? double.MaxValue)
+                .Order(),
         ];
 
         class VotesRepeatedly : LogServer

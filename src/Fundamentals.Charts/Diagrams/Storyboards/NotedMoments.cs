@@ -9,7 +9,8 @@ internal static class NotedMoments
     {
         var rows = trace.States.Select(change => change.Node).ToHashSet();
         var instants = trace.Events
-            .Where(note => note.Kind is TraceKind.Note && (trace.Nodes.Contains(note.Node) || note.Detail is Client.TimesOut))
+            .Where(note => note.Kind is TraceKind.Note
+                && (trace.Nodes.Contains(note.Node) || note.Detail is Client.TimesOut))
             .DistinctBy(note => (note.At, note.Detail)).DistinctBy(note => (note.Node, note.Detail))
             .GroupBy(note => note.At).ToList();
         var (moments, earlier) = (new List<CaptionedMoment>(), "");
