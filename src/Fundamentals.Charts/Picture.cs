@@ -77,7 +77,7 @@ public sealed class Picture
 
     /// <summary>Returns the chart with a line under its title, such as how to read it.</summary>
     /// <exception cref="InvalidOperationException">
-    /// The chart isn't a dashboard, or a line, column, dot, grid, outcome or movement chart.
+    /// The chart isn't a dashboard, or a line, column, dot, grid or movement chart.
     /// </exception>
     public Picture WithSubtitle(string subtitle) =>
         From(Sheet with { Subtitle = subtitle ?? throw new ArgumentNullException(nameof(subtitle)) });
@@ -112,7 +112,7 @@ public sealed class Picture
     internal bool HasFrames { get; }
 
     private Sheet Sheet => _sheet ?? throw new InvalidOperationException(
-        "Only a dashboard, or a line, column, dot, grid, outcome or movement chart, takes a subtitle, notes or faults.");
+        "Only a dashboard, or a line, column, dot, grid or movement chart, takes a subtitle, notes or faults.");
 
     /// <summary>Returns a copy of the figure that the caller may modify.</summary>
     internal JsonObject CopyFigure() => _figure.Value.DeepClone().AsObject();

@@ -1,6 +1,9 @@
+using System.ComponentModel;
+
 namespace Fundamentals.Charts;
 
 /// <summary>Shows what happened to each request, minute by minute, with a row per run. The worst outcome is red.</summary>
+[EditorBrowsable(EditorBrowsableState.Never)]
 public static class OutcomeChart
 {
     private static readonly string[][] Colors =
