@@ -54,7 +54,8 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     [InlineData("Shed(shop, 0.5)", "run.Lost == 0 && run.Wasted == 0", "load: 2")]
     [InlineData("Shed(shop, 2); shop.Enqueue = AddAtFront", "IsUp(run, 22)")]
     [InlineData("Serve(shop); shop.Enqueue = (queue, request) => AddIfRoom(queue, request, 100)", "IsUp(run, 23)")]
-    [InlineData("Serve(shop); shop.Enqueue = (queue, request) => AddIfRoom(queue, request, 100)", "IsUp(run, 23, 95)", "load: 95")]
+    [InlineData("Serve(shop); shop.Enqueue = (queue, request) => AddIfRoom(queue, request, 100)",
+        "IsUp(run, 23, 95)", "load: 95")]
     [Trait("Runs", "InFull")]
     public async Task Shop_OnEverySeed_EndsAsTheTextSays(string start, string condition, string traffic = "retries: 1") =>
         Assert.Equal("20", await chapter.RunAsync($"CountRuns(shop => {{ {start}; }}, run => {condition}, {traffic})"));

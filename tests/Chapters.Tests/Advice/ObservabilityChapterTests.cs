@@ -148,7 +148,7 @@ public sealed class ObservabilityChapterTests(ObservabilityChapterTests.Chapter 
     }
 
     [Fact]
-    public async Task BrokenRun_RepeatsAnnsWait_InTwoTracesThatLookFast() => Assert.Equal("True True", await chapter.RunAsync("""
+    public async Task BrokenRun_HidesAnnsWaitBetweenFastTraces() => Assert.Equal("True True", await chapter.RunAsync("""
         var annsSpans = brokenRun.Spans.Where(span => span.TraceId == sent || span.TraceId == received);
         $"{brokenRun.WaitsMs[annsOrder] == today.WaitsMs[annsOrder]} {annsSpans.All(span => span.Duration < 300.Milliseconds)}"
         """));

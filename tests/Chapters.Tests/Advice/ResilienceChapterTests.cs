@@ -115,9 +115,9 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
     [InlineData(95, "False")]
     public async Task Slowdown_WithTheDefaultBudget_EndsIfItsRetriesFitInTheSpareCapacity(int perSecond, string ends) =>
         Assert.Equal(ends, await chapter.RunAsync($$"""
-            var (busySim, defaultBudget) = (CreateSimulation(), new RetryBudget());
+            var (busySim, tenth) = (CreateSimulation(), new RetryBudget());
             var busyStock = new BusyService(busySim, 10.Milliseconds);
-            busyStock.AddPages({{perSecond}}, 15.Seconds, deadline, shop => CallWithBudget(shop, defaultBudget, busyStock.Call));
+            busyStock.AddPages({{perSecond}}, 15.Seconds, deadline, shop => CallWithBudget(shop, tenth, busyStock.Call));
             busyStock.SlowDown(10, 1.Seconds, 2.Seconds);
             busySim.RunUntilIdle();
             $"{busyStock.IsUp}"

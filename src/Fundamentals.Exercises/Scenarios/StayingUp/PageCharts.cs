@@ -53,7 +53,8 @@ public static partial class ProductPage
     private static List<FaultPeriod> FindFaults(Simulation simulation)
     {
         List<FaultPeriod> losses = [];
-        foreach (var lost in simulation.Trace.Events.Where(e => e.Detail is Dropped { Reason: DropReason.Lost or DropReason.Rule }))
+        var events = simulation.Trace.Events;
+        foreach (var lost in events.Where(e => e.Detail is Dropped { Reason: DropReason.Lost or DropReason.Rule }))
         {
             var second = Math.Floor(lost.At.TotalSeconds);
             var (from, to) = (second / 60, (second + 1) / 60);
