@@ -7,7 +7,7 @@ namespace Fundamentals.Tests;
 /// <summary>Marks what only released code needs in a listing of an API, whose generator drops that attribute.</summary>
 internal static partial class Forwarders
 {
-    public const string Mark = " // forwarder";
+    private const string Mark = " // forwarder";
 
     private const BindingFlags Declared = BindingFlags.DeclaredOnly | BindingFlags.Public | BindingFlags.NonPublic
         | BindingFlags.Instance | BindingFlags.Static;
@@ -39,12 +39,17 @@ internal static partial class Forwarders
     private static bool IsListedBy(string line, MemberInfo member)
     {
         var name = member is ConstructorInfo ? member.DeclaringType!.Name.Split('`')[0] : member.Name;
+        if (!line.Contains(name, StringComparison.Ordinal))
+            return false;
         if (member is not MethodBase method)
-            return member is not Type && Regex.IsMatch(line, $@" {Regex.Escape(name)}( {{| =|;)");
+            return member is not Type && Matches($@" {Regex.Escape(name)}( {{| =|;)");
         var parameters = method.GetParameters().Select(parameter => $@"(?:[^,<>()]|<.*>|\(.*\))+ @?{parameter.Name}( = [^,]+)?");
-        return Regex.IsMatch(line, $@" {Regex.Escape(name)}(<[^(]*>)?\({string.Join(", ", parameters)}\)( {{ }}|;)?$");
+        return Matches($@" {Regex.Escape(name)}(<[^(]*>)?\({string.Join(", ", parameters)}\)( {{ }}|;)?$");
+
+        bool Matches(string pattern) => Regex.IsMatch(line, pattern, RegexOptions.None, Patience.Limit);
     }
 
-    [GeneratedRegex(@"^\s*(namespace|public [a-z ]*(class|struct|interface|enum)) (?<name>[\w.]+)")]
+    [GeneratedRegex(
+        @"^\s*(namespace|public [a-z ]*(class|struct|interface|enum)) (?<name>[\w.]+)", RegexOptions.ExplicitCapture, 60_000)]
     private static partial Regex Declaration();
 }

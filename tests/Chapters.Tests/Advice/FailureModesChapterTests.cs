@@ -239,6 +239,18 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
             Compare(["workers"], usual, edited)
             """));
 
+    // The chart's text gives only the highest point, so this reads the plotted line, whose second bump is one worker.
+    [Theory]
+    [InlineData("state = State.Closed;")]
+    [InlineData("(state, consecutiveFailures) = (State.HalfOpen, 0);")]
+    public async Task Breaker_WithMoreThanOneTrial_StallsAgain(string instead)
+    {
+        await chapter.RunAsync(chapter.Source("breaker").Replace("state = State.HalfOpen;", instead, StringComparison.Ordinal));
+        await chapter.RunCellsAsync("helper-chart", "breaker");
+
+        Assert.Equal("True", await chapter.RunAsync("""$"{withBreaker.Seconds[13..22].Max(second => second.Stuck) > 5}" """));
+    }
+
     public sealed class Chapter() : ReaderSession("08-failure-modes.ipynb")
     {
         public override async ValueTask InitializeAsync()
