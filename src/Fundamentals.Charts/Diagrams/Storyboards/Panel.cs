@@ -72,13 +72,16 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
         var changes = Nodes
             .SelectMany((node, row) => Changes(earlier?.Nodes[row].State, node.State).Select(text => (node.Name, text)))
             .GroupBy(change => change.text, change => Words.Name(change.Name));
-        var sentences = before.Except(Faults).Select(Ended)
-            .Concat(Reasons ?? Faults.Except(before).Select(Begun))
+        var causes = before.Except(Faults).Select(Ended).Concat(Reasons ?? Faults.Except(before).Select(Begun)).ToList();
+        var sentences = causes
             .Concat(changes.Select(same => $"{same.First()} {same.Key}"
                 + (same.Skip(1).Any() ? $" The same goes for {Words.List([.. same.Skip(1)])}." : "")))
             .ToList();
-        var more = sentences.Count > MaxSentences ? $" ({Numbers.Of(sentences.Count - MaxSentences, "more change")})" : "";
-        return string.Join(' ', sentences.Take(MaxSentences)) + more;
+
+        // The reasons never crowd out what they explain.
+        var limit = MaxSentences + Math.Min(causes.Count, Reasons?.Count ?? 0);
+        var more = sentences.Count > limit ? $" ({Numbers.Of(sentences.Count - limit, "more change")})" : "";
+        return string.Join(' ', sentences.Take(limit)) + more;
     }
 
     // A panel doesn't know in which order things happened since the one before.
