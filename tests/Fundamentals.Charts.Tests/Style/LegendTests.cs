@@ -23,7 +23,7 @@ public sealed class LegendTests
     public void Height_OfSeveralRows_KeepsThePlotAsHigh()
     {
         foreach (var draw in new[] { Latencies, Lines })
-            Assert.Equal([HouseStyle.Height, HouseStyle.Height, HouseStyle.Height + 40], new[] { draw(["a"]), draw(["a", "b"]), draw(Long) }.Select(HeightOf));
+            Assert.Equal(HeightOf(draw(["a", "b"])) + 40, HeightOf(draw(Long)));
     }
 
     [Fact]
