@@ -103,10 +103,20 @@ internal sealed class Units
             ("y", Array.ConvertAll(squares, _ => 0.86)),
             ("width", 0.86 * _slot / _across),
             ("yaxis", Sheet.AxisName("y", row)),
-            ("marker", Attributes.Of(("color", Palette.FillOf(_outcomes[kind].Color)), ("line", Attributes.Of(("width", 0))))),
+            ("marker", MarkerOf(kind)),
             ("hoverinfo", "text"),
             ("hovertext", _time is null ? name : Array.ConvertAll(squares, square =>
                 $"{name}, from {PlotlyText.Literal(_time.Format(SlotOf(square.X) * _slot))}")));
+    }
+
+    // All harm is red, so where there are several kinds, the first is hollow.
+    private DynamicObj.DynamicObj MarkerOf(int kind)
+    {
+        var harms = _rows.SelectMany(row => row.Units).Select(unit => unit.Kind).Distinct()
+            .Where(other => _outcomes[other].Color == Palette.Harm).Order().ToList();
+        return harms is [var first, _, ..] && kind == first
+            ? Attributes.Of(("color", Palette.FaintRed), ("line", Attributes.Of(("width", 1.5), ("color", Palette.Harm))))
+            : Attributes.Of(("color", Palette.FillOf(_outcomes[kind].Color)), ("line", Attributes.Of(("width", 0))));
     }
 
     private string Count(Row row, string? color = null) => string.Join(", ",

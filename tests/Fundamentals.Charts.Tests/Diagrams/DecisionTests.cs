@@ -65,6 +65,34 @@ public sealed class DecisionTests
             panels);
     }
 
+    [Theory]
+    [InlineData("crash", "stock, which is down")]
+    [InlineData("pause", "stock is paused")]
+    [InlineData("cut", "blocks stock's response")]
+    public void StoryboardOfNotes_OfAnUnansweredCall_SaysWhyAndHeadsNoPanelWithTheResponse(string fault, string why)
+    {
+        var sim = new Simulation(seed: 1, 10.Milliseconds, timeout: 1.Seconds);
+        sim.AddService("stock", app =>
+        {
+            app.Map((string order) => app.Note("confirms"));
+            app.Show(() => "1 left");
+        });
+        sim.AddClient("Ann", 1.Seconds, async app => $"{await app.Call("stock", "order")}");
+        _ = fault switch
+        {
+            "crash" => sim.Faults.Crash("stock"),
+            "pause" => sim.Faults.Pause("stock"),
+            _ => sim.Faults.PartitionOneWay("stock", "Ann"),
+        };
+        sim.At(3.Seconds, sim.Faults.EndAll);
+        sim.RunUntilIdle();
+
+        var text = $"{Storyboard.OfNotes(sim.Trace, "Notes")}";
+
+        Assert.Contains(why, text, StringComparison.Ordinal);
+        Assert.DoesNotContain(") stock confirms", text, StringComparison.Ordinal);
+    }
+
     [Fact]
     public void Storyboard_WithoutAStory_GivesTheSameReasons()
     {

@@ -7,21 +7,25 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>An author's sentence about an event, and whether the event is harm.</summary>
 internal sealed record Explanation(string Text, bool IsHarm)
 {
-    /// <summary>Gives the invariants' verdict. Silence breaks none, so a pass names any unanswered client.</summary>
+    /// <summary>Gives the invariants' verdict. Silence breaks none, so a pass names any client that waits.</summary>
     public static Explanation? OfInvariants(Trace trace)
     {
-        if (trace.Whole is not { Invariants: { } invariants, Events: var events })
+        if (trace.Whole is not { Invariants: { } invariants })
             return null;
         var (verdict, isBroken) = (Font.Clean(invariants.Verdict, 300), invariants.Violation is not null);
-        var unanswered = events.Where(happened => !isBroken && happened.Message?.Request > 0)
-            .Where(happened => !trace.Nodes.Contains(happened.Node)).GroupBy(happened => happened.Node)
-            .Where(calls => calls.LastOrDefault(EndsAWait) is not { Kind: TraceKind.Deliver })
-            .Select(calls => Words.Name(calls.Key)).ToList();
-        var but = $", but {Words.List(unanswered)} {(unanswered is [_] ? "is" : "are")} left without an answer.";
-        return new(unanswered is [] ? verdict : verdict.TrimEnd('.') + but, isBroken);
+        if (isBroken)
+            return new(verdict, IsHarm: true);
+        var unanswered = Silence.Unanswered(trace.Whole).ConvertAll(wait => wait.Node);
+        string?[] buts =
+        [
+            Say(unanswered, "is", "are", "left without an answer"),
+            Say([.. Silence.Unfinished(trace.Whole).Except(unanswered)], "hasn't", "haven't", "finished when the run ends"),
+        ];
+        var but = string.Join(", and ", buts.OfType<string>());
+        return new(but is "" ? verdict : $"{verdict.TrimEnd('.')}, but {but}.", IsHarm: false);
 
-        bool EndsAWait(TraceEvent happened) => happened.Kind is TraceKind.Deliver
-            || (happened.Kind is TraceKind.Timeout && trace.Whole.After(happened).Cause == happened.Id);
+        static string? Say(List<string> clients, string singular, string plural, string rest) => clients is [] ? null
+            : $"{Words.List(clients.ConvertAll(Words.Name))} {(clients is [_] ? singular : plural)} {rest}";
     }
 }
 
@@ -89,4 +93,8 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
         : Change?.After.Hue is { } hue && hue != Hue.Empty ? hue : Carries?.Hue ?? Hue.Neutral;
 
     public string Label => field ??= Words.Body(Message);
+
+    /// <summary>Says whether another message has the same arrow and the same label.</summary>
+    public bool Coincides(Hop other) => (Sent, Ended, Message.From, Message.To) ==
+        (other.Sent, other.Ended, other.Message.From, other.Message.To) && (Label, Fate) == (other.Label, other.Fate);
 }

@@ -55,7 +55,10 @@ internal sealed class HopClassifier(
         var refusal = flight.Arrived ? RefusalOf(flight) : null;
         var isRoutine = refusal is null && isEmphasized != true
             && (options.Routine?.Invoke(message) ?? (IsBackground(flight, carries) && change is null && !isStale));
-        var breaks = !options.IsChosen && flight.End?.Id is { } id && id == trace.Whole.Invariants?.Violation?.Step;
+
+        // The message at which an invariant breaks may only be the last that its receiver was waiting for.
+        var breaks = !options.IsChosen && (isStale || change is not null)
+            && flight.End?.Id is { } id && id == trace.Whole.Invariants?.Violation?.Step;
         if ((breaks || why is { IsHarm: true }) && change is var (_, after))
             after.Hue = Hue.Fault;
         return new Hop(flight, change)

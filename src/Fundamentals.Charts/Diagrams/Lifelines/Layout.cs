@@ -316,7 +316,8 @@ internal sealed class Layout
         $"{hop.Sent.Ticks} {Rows.Y(hop.Message.From) < Rows.Y(hop.Message.To)} {TextOf(hop)} "
         + (_scene.Trace.Nodes.Contains(hop.Message.To) ? hop.Message.From : hop.Message.To);
 
-    private string TextOf(Hop hop) => hop.Label + ((IsBold(hop) && _scene.Ends(hop)) || hop.Flight.IsCopy ? hop.Fate : "");
+    private string TextOf(Hop hop) => hop.Label + (_hops.Count(hop.Coincides) is > 1 and var count ? $" ×{count}" : "")
+        + ((IsBold(hop) && _scene.Ends(hop)) || hop.Flight.IsCopy ? hop.Fate : "");
 
     private static string OwnerOf(Hop hop) =>
         $"{Words.Name(hop.Message.From)} to {Words.Name(hop.Message.To)} at {Words.Time(hop.Sent)}";

@@ -115,10 +115,15 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
         if (!last.IsCommitted)
             yield return $"has appended “{Words.Text(last.Command)}” but hasn't committed it.";
         else if (before is not null)
-            yield return $"has committed “{Words.Text(last.Command)}”.";
+            yield return $"has committed “{Words.Text(last.Command)}”{Inherited(before, now)}.";
 
         static string Kind(LogSlot entry) => entry.IsCommitted ? "committed entry" : "entry";
         static string Text(NodeState one, NodeState other) =>
             one.Value is null ? "nothing" : $"“{Words.Text(one.Value, other.Value)}”";
     }
+
+    // A leader commits what earlier leaders have left only by committing an entry of its own.
+    private static string Inherited(NodeState before, NodeState now) => now.Log.LastOrDefault(entry =>
+        entry.Term < now.Log[^1].Term && !before.Log.Any(old => old.Index == entry.Index && old.IsCommitted)) is { } older
+            ? $", which also covers “{Words.Text(older.Command)}” from term {older.Term}" : "";
 }

@@ -18,6 +18,13 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
 
     private readonly List<string> _names = panels[0].Nodes.ConvertAll(node => node.Name);
 
+    private readonly List<long> _terms =
+    [
+        .. panels.SelectMany(panel => panel.Nodes).Select(node => node.State)
+            .SelectMany(state => state.Log.Select(entry => (long?)entry.Term).Append(Leads(state) ? state.Term : null))
+            .OfType<long>().Distinct().Order(),
+    ];
+
     private int Columns => panels[0].ShownEntries;
 
     private double CellsWidth => width - (2 * Inset) - NameWidth;
@@ -61,6 +68,12 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
 
         canvas.Paragraph(new(left, box.Top + RowTop(_names.Count) + 4), width - (2 * Inset), caption, Font.Body);
     }
+
+    private static bool Leads(NodeState state) => state.Role is "leader" or "primary";
+
+    // Hues repeat, so once there are more terms than hues, the terms that had no leader get none.
+    private Hue HueOf(long term) =>
+        Hue.OfVersion(_terms is [.., var last] && last > Hue.Versions.Length ? _terms.IndexOf(term) : term - 1);
 
     private static string? ValueOf(NodeState state, Panel panel) =>
         state.Value is { Length: > 60 } value ? Words.Text(value, panel.Nodes.Select(node => node.State.Value)) : state.Value;
@@ -111,8 +124,8 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
         }
         else if (Words.State(state with { Value = null }) is { } role)
         {
-            var (leads, text) = (state.Role is "leader" or "primary", Font.Small.Fit(role, NameWidth - 16));
-            var line = state.Term is { } term ? Hue.OfVersion(term - 1).Line : Ink.Text;
+            var (leads, text) = (Leads(state), Font.Small.Fit(role, NameWidth - 16));
+            var line = state.Term is { } term ? HueOf(term).Line : Ink.Text;
             if (leads)
                 canvas.Rectangle(new(below.X - 2, below.Y - 9, Font.Small.WidthOf(text) + 12, 18), line, radius: 9);
             canvas.Text(below with { X = below.X + (leads ? 4 : 0) }, text, Font.Small, leads ? Ink.Paper : Ink.Quiet);
@@ -144,7 +157,7 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
 
     private void DrawEntry(LogSlot entry, Box cell)
     {
-        var hue = Hue.OfVersion(entry.Term - 1);
+        var hue = HueOf(entry.Term);
         canvas.Rectangle(cell, entry.IsCommitted ? hue.Fill : Ink.Paper, hue.Line, isDashed: !entry.IsCommitted);
         var room = cell.Width - 4;
         var lines = Font.Small.Wrap(Words.Text(entry.Command), room);

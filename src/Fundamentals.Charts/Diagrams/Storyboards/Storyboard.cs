@@ -63,7 +63,8 @@ public static class Storyboard
     /// <summary>Draws a panel for each of the nodes' last eight different notes, or else the default moments.</summary>
     /// <remarks>
     /// Write a note as a decision and its reason, such as "wins term 2. It has 2 of 3 votes". The first sentence is the
-    /// heading. A client's timeout, or a note by a node that has no row, goes into the next panel's caption.
+    /// heading. A client's timeout, or a note by a node that has no row, goes into the next panel's caption. Similar
+    /// decisions share a panel while the data stays the same. The faults, and why a client got no answer, go below.
     /// </remarks>
     /// <param name="trace">The run's trace.</param>
     /// <param name="title">What the diagram shows.</param>
@@ -74,7 +75,7 @@ public static class Storyboard
         Trace trace, string title, Func<string, bool>? isHarm = null, Func<string, int>? colorOf = null)
     {
         ArgumentNullException.ThrowIfNull(trace);
-        return WithCaptions(trace, title, NotedMoments.Of(trace, isHarm), colorOf);
+        return Draw(trace, title, NotedMoments.Of(trace, isHarm), colorOf, new Narration(title, Told: []));
     }
 
     /// <summary>Draws a run with your own captions, which can say why. Compute any that depend on its result.</summary>
@@ -117,13 +118,14 @@ public static class Storyboard
         }).ToList();
         var untold = Incident.Of(trace, narration).FindAll(one => narration is not null || one.Event.At <= moments[^1].At);
         AddReasons(panels, trace, untold);
-        untold.RemoveAll(incident => panels.Exists(panel => panel.Shows(incident.Fault))
-            && (narration is null || Incident.KeepsMemory(incident.Event, trace.Whole) is null));
+        untold.RemoveAll(incident => narration is null && panels.Exists(panel => panel.Shows(incident.Fault)));
         var howToRead = panels.Exists(panel => panel.HasLogs)
             ? "Colors are terms. A node knows that the entries before its bar are committed."
             : panels.Exists(panel => panel.Stale.Count > 0) ? "Stripes mean out of date." : "";
         var failure = moments[^1].At >= trace.States[^1].At ? trace.Whole.Failure : null;
-        return Draw(title, howToRead, panels, colorOf, failure, Explanation.OfInvariants(trace), Incident.Note(untold));
+        var silence = narration is { Told: [] } ? Silence.Note(trace.Whole) : null;
+        var verdict = Explanation.OfInvariants(trace);
+        return Draw(title, howToRead, panels, colorOf, failure, verdict, Incident.Note(untold), silence);
     }
 
     // A panel without a caption tells the faults and decisions since the one before. Those faults are no longer untold.
@@ -155,7 +157,7 @@ public static class Storyboard
     /// <summary>Draws panels that all have the same nodes.</summary>
     internal static Diagram Draw(
         string title, string howToRead, List<Panel> panels, Func<string, int>? colorOf = null, string? failure = null,
-        Explanation? verdict = null, string? untold = null)
+        Explanation? verdict = null, string? untold = null, string? silence = null)
     {
         var nodes = panels[0].Nodes.ConvertAll(node => node.Name);
         panels = panels.ConvertAll(panel => panel with { Nodes = [.. panel.Nodes.Take(MaxNodes)] });
@@ -186,6 +188,7 @@ public static class Storyboard
             canvas.Markers.AddStep(step with { Later = [.. steps.Skip(step.Number).Select(later => later.Mark)] });
         AddNote(failure is null ? null : Font.Clean(failure, MaxCaptionLength), isVerdict: true, isHarm: true);
         AddNote(untold, isHarm: true);
+        AddNote(silence);
         AddNote(nodes.Count > MaxNodes ? $"Not shown: {Words.List([.. nodes.Skip(MaxNodes).Select(Words.Name)])}." : null);
         return canvas.ToDiagram(bottom, sentences);
 
