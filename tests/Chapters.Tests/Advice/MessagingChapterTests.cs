@@ -180,7 +180,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     [InlineData(500, 1)]
     [InlineData(2, 40)]
     public async Task DeliveryLimit_AtAnyTraffic_SetsAsideOnlyThePoison(int everyMs, int inFlight) => Assert.Equal(
-        "paid 39, in DLQ 1",
+        "in DLQ 1, paid 39",
         await chapter.RunAsync($$"""
             var stream = new Simulation(seed: 1, new() { CallTimeout = 50.Milliseconds });
             stream.AddNode("queue", new MessageQueue(["a", "b"], new() { MaxInFlight = {{inFlight}} }));
@@ -204,7 +204,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
 
     [Fact]
     public async Task GiveUpByError_WithPoisonAndAnOutage_DeadLettersOnlyThePoison() => Assert.Equal(
-        "paid 39, in DLQ 1",
+        "in DLQ 1, paid 39",
         await chapter.RunAsync($$"""
             {{Change("outage", "malformed: []", "malformed: [poison]")
                 .Replace("RunOutage(", "RunPoisoned(int poison, ", StringComparison.Ordinal)}}
