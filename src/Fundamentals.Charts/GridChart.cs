@@ -46,8 +46,7 @@ public static class GridChart
         var hasWords = all.Length <= MaxColumnsWithWords;
         Trace[] traces = [Cells(all, names, words), .. hasWords ? [] : words.Select((word, i) => Key(word, Colors[i + 1]))];
         var groups = GroupsOf(all);
-        var marks = names.Select((row, y) => new Mark(row, Palette.Ink, all.SelectMany((column, x) =>
-            hasWords || Index(column[row], words) > 0 ? Mark.Box(x - 0.5, x + 0.5, y + 0.4, y - 0.4) : [])));
+        var marks = names.Select((row, y) => new Mark(row, Palette.Ink, Mark.Box(-0.5, all.Length - 0.5, y + 0.4, y - 0.4)));
         var texts = all.Select(column => $"{column.Name}: {string.Join(", ", column.Cells.Select(cell => $"{cell.Key} {cell.Value}"))}");
         var description = $"Table with {names.Length} rows ({rows}) and {all.Length} columns ({columns}). {string.Join("; ", texts)}.";
         var lanes = SheetRow.OfLanes(rows, RowHeight, [.. marks]);

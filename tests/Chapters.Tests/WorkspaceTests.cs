@@ -26,7 +26,7 @@ public sealed class WorkspaceTests
 
         Assert.Equal(Sources(published, CellKind.Code), Sources(mine, CellKind.Code));
         Assert.Equal(
-            Sources(published, CellKind.Markdown).SelectMany(Links).Count(link => link != "../benchmarks/README.md"),
+            Sources(published, CellKind.Markdown).SelectMany(Links).Count(),
             Texts(name).SelectMany(Links).Count());
         var afterEachPrediction = string.Concat(Texts(name)).Split("**Predict.**").Skip(1);
         Assert.All(afterEachPrediction, text => Assert.Contains("open the explanation</summary>", text));

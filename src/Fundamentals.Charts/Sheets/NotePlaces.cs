@@ -31,11 +31,13 @@ internal sealed class NotePlaces
     private readonly double _height;
     private readonly double _cell;
     private readonly ulong[] _taken;
+    private readonly IReadOnlyList<FaultPeriod> _faults;
     private readonly (Mark Mark, double[] Top, double[] Bottom)[] _marks;
 
     public NotePlaces(Sheet sheet, SheetRow row, int column, double width, int above)
     {
         (_x, _width, _height) = (sheet.X, width, above + row.Height);
+        _faults = sheet.Columns[column].Faults;
         (_cell, _taken) = (_height / 63, new ulong[(int)(width / Slice) + 1]);
         _marks = Array.ConvertAll(row.Marks[column], mark => Trace(mark, y => _height - (row.Scale.FractionOf(y) * row.Height)));
         foreach (var (_, at) in sheet.Thresholds)
@@ -84,6 +86,7 @@ internal sealed class NotePlaces
         var y = own >= 0 ? HeightOf(own, x, isInArea) : _marks.Select((_, i) => HeightOf(i, x, false)).Append(_height).Min();
         var (point, text) = (new Spot(x, y), Font.Clean(note.Text, MaxLength));
         var (blocked, area) = Obstacles(isInArea ? own : -1, isLimit: own >= 0 && _marks[own].Mark is { Color: Palette.Reference, Fill: null });
+        var lane = LaneOf(note);
         var longestWord = text.Split(' ').Max(Text.WidthOf);
         (double Cost, Box Box, List<string> Lines, bool IsInside) best = (double.MaxValue, default, [], false);
         foreach (var width in WrapWidths)
@@ -92,7 +95,8 @@ internal sealed class NotePlaces
             if (best.Cost <= LineCost * (best.Lines.Count + 1))
                 break;
             var lines = WrapEvenly(text, Math.Min(Math.Max(width, longestWord + 1), _width - BadgeWidth - Slice), longestWord);
-            if (lines.Count != best.Lines.Count && Search(point, lines, number > 0, blocked, area, best.Cost) is var place && place.Cost < best.Cost)
+            if (lines.Count != best.Lines.Count && Search(point, lines, number > 0, blocked, area, lane, best.Cost) is var place
+                && place.Cost < best.Cost)
                 best = place;
         }
 
@@ -106,6 +110,16 @@ internal sealed class NotePlaces
         return new(note, number, point, best.Box, best.Lines, color, fill, best.Cost < OverlapCost);
     }
 
+    // Among many faults, a sentence that crosses another fault's band seems to explain that one too.
+    private (double Left, double Right) LaneOf(ChartNote note)
+    {
+        if (_faults.DistinctBy(fault => fault.Name).Count() < 3 || !_faults.Any(fault => fault.From <= note.At && note.At <= fault.To))
+            return (double.MinValue, double.MaxValue);
+        var ends = _faults.Where(fault => fault.To < note.At).Select(fault => _x.FractionOf(fault.To) * _width);
+        var starts = _faults.Where(fault => fault.From > note.At).Select(fault => _x.FractionOf(fault.From) * _width);
+        return (ends.Append(double.MinValue).Max(), starts.Append(double.MaxValue).Min());
+    }
+
     private static List<string> WrapEvenly(string text, double width, double longestWord)
     {
         var lines = Text.Wrap(text, width);
@@ -114,7 +128,7 @@ internal sealed class NotePlaces
     }
 
     private (double Cost, Box Box, List<string> Lines, bool IsInside) Search(
-        Spot point, List<string> lines, bool hasBadge, ulong[] blocked, ulong[] area, double least)
+        Spot point, List<string> lines, bool hasBadge, ulong[] blocked, ulong[] area, (double Left, double Right) lane, double least)
     {
         var (width, height) = (lines.Max(Text.WidthOf) + (hasBadge ? BadgeWidth : 0), (lines.Count * LineHeight) + 2.0);
         var (best, isInside) = (new Spot(0, 0), false);
@@ -128,7 +142,8 @@ internal sealed class NotePlaces
         {
             var left = ideal + ((step + 1) / 2 * (step % 2 == 0 ? 2 : -2) * Slice);
             var across = Math.Max(0, Math.Max(left - point.X, point.X - left - width))
-                + (0.2 * Math.Abs(left + handle - point.X)) + (LineCost * lines.Count);
+                + (0.2 * Math.Abs(left + handle - point.X)) + (LineCost * lines.Count)
+                + (left + (BadgeWidth / 2) < lane.Left || left + width > lane.Right ? OverlapCost : 0);
             if (across >= least || (step > 0 && (left < 2 || left + width > _width)))
                 continue;
             var (solid, touched, within) = (0UL, 0UL, ulong.MaxValue);

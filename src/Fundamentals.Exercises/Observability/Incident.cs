@@ -101,16 +101,19 @@ public sealed class Incident
         var bank = Named("bank", metrics.Percentile("service_time", Slowest));
         var paid = Lines(metrics.PerSecond("paid"));
         var stop = paid[0].Points.Last(point => point.Y > 0).X;
+        var placed = Lines(metrics.PerSecond("placed"));
+        var gap = placed[0].Points.Zip(paid[0].Points, (all, done) => (all.X, all.X > stop ? all.Y - done.Y : 0));
+        var unpaid = new Series("unpaid", [.. gap]) { IsArea = true, Color = Palette.Harm };
         var (later, delivered) = (stop + 15, deliveries[0].Points);
         return Dashboard(
             $"Wednesday: orders keep coming, but none is paid after {stop} s",
             (new Axis("deliveries to payment", "messages/s"), deliveries),
             (new Axis("message age at delivery", "seconds"), age),
             (new Axis("bank's p95 service time", "ms"), bank),
-            (new Axis("orders", "per second"), [.. Lines(metrics.PerSecond("placed")), paid[0] with { IsArea = true }]))
+            (new Axis("orders", "per second"), [.. placed, paid[0] with { IsArea = true }, unpaid]))
             .WithNotes(
                 new($"Deliveries fall from {delivered[0].Y} to {delivered[^1].Y} per second.", later, "delivered"),
-                new($"The last one is {age[0].Points[^1].Y:F0} s old.", age[0].Points[^1].X, "age"),
+                new($"The last message delivered is {age[0].Points[^1].Y:F0} s old.", age[0].Points[^1].X, "age"),
                 new($"The bank reports nothing after {bank[0].Points[^1].X} s.", bank[0].Points[^1].X, "bank"));
     }
 

@@ -118,13 +118,19 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
         int.Parse((await chapter.RunAsync($"Enumerable.Range(0, 100).Count(seed => IsBalanced({nodes}, {vnodes}, seed))"))!) >= 90);
 
     [Theory]
-    [InlineData("""start.Remove("oak").Add("oak", weight: 2)""", "oak grows by.* 0 move for nothing")]
+    [InlineData("""start.Remove("oak").Add("oak", weight: 2)""", "oak's weight changes.*oak gains.* 0 move for nothing")]
     [InlineData("""start.Remove("oak").Add("oak", weight: 0.5)""", " 0 move for nothing")]
     [InlineData("""start.Remove("cedar")""", @"which come from cedar\..* 0 move for nothing")]
+    [InlineData("""start.Add("fir")""", "fir joins.* 0 move for nothing")]
     [InlineData("start", "0% of the keys move.*10,000 stay")]
-    [InlineData("ConsistentHashRing.Of(nodes, new() { Hash = KeyHash.XxHash3(1) })", @"[67],\d{3} move for nothing")]
+    [InlineData("ConsistentHashRing.Of(nodes, new() { Hash = KeyHash.XxHash3(1) })", @" 0 must move.*[67],\d{3} move for nothing")]
     public async Task DrawMoves_BlamesOnlyMovesThatNoNewShareNeeds(string after, string expected) => Assert.Matches(
         expected, await chapter.RunAsync($"var start = ConsistentHashRing.Of(nodes); DrawMoves(\"t\", start, {after}).AltText"));
+
+    [Fact]
+    public async Task DrawMoves_OfReorderedNodes_NeedsNoMove() => Assert.Matches(
+        "order changes.* 0 must move",
+        await chapter.RunAsync("""DrawMoves("t", nodes, [.. Enumerable.Reverse(nodes)], FindByModulo).AltText"""));
 
     public sealed class Chapter() : ReaderSession("10-partitioning.ipynb")
     {
