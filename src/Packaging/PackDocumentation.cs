@@ -31,6 +31,10 @@ public sealed class PackDocumentation : Microsoft.Build.Utilities.Task
     [Required]
     public string[] ExcludedPrefixes { get; set; }
 
+    /// <summary>Our own source files, which tell what is internal. A cell can't use that, so it needs no tooltip.</summary>
+    [Required]
+    public string[] Sources { get; set; }
+
     [Required]
     public string Pack { get; set; }
 
@@ -38,7 +42,9 @@ public sealed class PackDocumentation : Microsoft.Build.Utilities.Task
     {
         var byId = Libraries.SelectMany(MembersOf).ToLookup(member => (string)member.Attribute("name"));
         var entries = new SortedDictionary<string, string>(StringComparer.Ordinal);
-        foreach (var id in byId.Select(group => group.Key).Where(IsIncluded))
+        var internalTypes = FindInternalTypes();
+        var ids = byId.Select(group => group.Key).Where(id => IsIncluded(id) && !internalTypes.Contains(OwnTypeOf(id)));
+        foreach (var id in ids)
         {
             // The methods of an extension block get their documentation this way.
             var source = (string)byId[id].First().Element("inheritdoc")?.Attribute("cref");
@@ -65,6 +71,23 @@ public sealed class PackDocumentation : Microsoft.Build.Utilities.Task
         // Not an error, because NUGET_XMLDOC_MODE=skip, which the SDK's container images set, drops these files.
         Log.LogMessage(MessageImportance.High, library + " has no XML documentation for the editor to show.");
         return Enumerable.Empty<XElement>();
+    }
+
+    // A build task can't read an assembly's metadata. A name that any public type has is kept.
+    private HashSet<string> FindInternalTypes()
+    {
+        var declaration = new Regex(
+            @"^ *(public|internal|private) [a-z ]*(?:class|record|struct|enum|interface) ([A-Z]\w*)", RegexOptions.Multiline);
+        var names = Sources.SelectMany(path => declaration.Matches(File.ReadAllText(path)).Cast<Match>())
+            .ToLookup(match => match.Groups[1].Value == "public", match => match.Groups[2].Value);
+        return new HashSet<string>(names[false].Except(names[true]));
+    }
+
+    // "M:Fundamentals.Charts.Sheet.Draw(...)" becomes "Sheet", and another library's member becomes "".
+    private static string OwnTypeOf(string id)
+    {
+        var parts = id.Substring("T:".Length).Split('(')[0].Split('.');
+        return parts[0] == "Fundamentals" ? parts[parts.Length - (id[0] == 'T' ? 1 : 2)].Split('`')[0] : "";
     }
 
     // Operators and explicit interface implementations have no name to hover over.
