@@ -53,7 +53,8 @@ public static class ColumnChart
             marks.Add(new(label, Palette.Ink, Mark.Box(-0.5, end, level, level)) { Label = label });
             sentences.Add($"{label}: {level}.");
             traces.Add(new Trace("scatter").With(
-                ("x", names), ("y", Array.ConvertAll(names, _ => level)), ("mode", "markers"), ("opacity", 0), ("showlegend", false),
+                ("x", names), ("y", Array.ConvertAll(names, _ => level)),
+                ("mode", "markers"), ("opacity", 0), ("showlegend", false),
                 ("hoverinfo", "text"), ("hovertext", $"{PlotlyText.Literal(label)}: {Numbers.Count(level)}")));
         }
 
@@ -81,7 +82,8 @@ public static class ColumnChart
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(title);
         ArgumentNullException.ThrowIfNull(axis);
-        return Charts.Histogram.Draw(title, axis, thing, [.. rows.Select(row => (row.Name, row.Values.ToArray()))], [.. thresholds ?? []], harmAbove);
+        return Charts.Histogram.Draw(
+            title, axis, thing, [.. rows.Select(row => (row.Name, row.Values.ToArray()))], [.. thresholds ?? []], harmAbove);
     }
 
     private static DynamicObj.DynamicObj LimitLine(int level) => Attributes.Of(

@@ -61,7 +61,8 @@ public static class DotChart
     public static Picture OfUnits(
         string title, IReadOnlyList<(string Name, string Color)> outcomes,
         params IEnumerable<(string Name, IEnumerable<string> Units)> rows) =>
-        new Units(null, outcomes, rows.Select(row => (row.Name, row.Units.Select((outcome, i) => ((double)i, outcome))))).Draw(title);
+        new Units(null, outcomes, rows.Select(row => (row.Name, row.Units.Select((outcome, i) => ((double)i, outcome)))))
+            .Draw(title);
 
     private static Picture Draw(string? title, Axis axis, string thing, IEnumerable<string> rows, IEnumerable<(string Name, IEnumerable<double> Values)> series)
     {
@@ -76,12 +77,15 @@ public static class DotChart
 
         var labels = all.Length > 1;
         Trace[] traces = [.. labels ? [Spans(names, all)] : Array.Empty<Trace>(), .. all.Select((_, i) => Dots(names, all, i, axis))];
-        var marks = names.Select((name, row) => new Mark(
-            name, Palette.Ink, Mark.Box(all.Min(one => one.Values[row]), all.Max(one => one.Values[row]), row + 0.25, row - 0.25)));
+        var marks = names.Select((name, row) => new Mark(name, Palette.Ink, Mark.Box(
+            all.Min(one => one.Values[row]), all.Max(one => one.Values[row]), row + 0.25, row - 0.25)));
         var scale = new Scale(axis, all.SelectMany(one => one.Values), padding: 0.03);
-        var description = $"Dot plot of {axis.Title} for each {thing}. {string.Join(" ", names.Select((row, i) => $"{row}: {string.Join(", ", all.Select(one => Describe(one.Name, one.Values[i])))}."))}";
+        var sentences = names.Select((row, i) =>
+            $"{row}: {string.Join(", ", all.Select(one => Describe(one.Name, one.Values[i])))}.");
+        var description = $"Dot plot of {axis.Title} for each {thing}. {string.Join(" ", sentences)}";
         var lanes = SheetRow.OfLanes(thing, RowHeight, [.. marks]);
-        return Picture.From(new Sheet(title, description, traces, scale, lanes) { HasLegend = labels, XAxis = [("showgrid", true)] });
+        return Picture.From(
+            new Sheet(title, description, traces, scale, lanes) { HasLegend = labels, XAxis = [("showgrid", true)] });
 
         string Describe(string name, double value) => labels ? $"{axis.Format(value)} ({name})" : axis.Format(value);
     }

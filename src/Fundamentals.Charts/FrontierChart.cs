@@ -89,7 +89,8 @@ public static class FrontierChart
         {
             yield return Points("dominated", frontier.Beaten).With(
                 ("mode", "markers"),
-                ("marker", Attributes.Of(("color", Palette.Neutral), ("size", 10), ("symbol", "circle-open"), ("line", Attributes.Of(("width", 2))))));
+                ("marker", Attributes.Of(("color", Palette.Neutral), ("size", 10),
+                    ("symbol", "circle-open"), ("line", Attributes.Of(("width", 2))))));
         }
     }
 }

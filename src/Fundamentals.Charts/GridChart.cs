@@ -47,8 +47,10 @@ public static class GridChart
         Trace[] traces = [Cells(all, names, words), .. hasWords ? [] : words.Select((word, i) => Key(word, Colors[i + 1]))];
         var groups = GroupsOf(all);
         var marks = names.Select((row, y) => new Mark(row, Palette.Ink, Mark.Box(-0.5, all.Length - 0.5, y + 0.4, y - 0.4)));
-        var texts = all.Select(column => $"{column.Name}: {string.Join(", ", column.Cells.Select(cell => $"{cell.Key} {cell.Value}"))}");
-        var description = $"Table with {names.Length} rows ({rows}) and {all.Length} columns ({columns}). {string.Join("; ", texts)}.";
+        var texts = all.Select(column =>
+            $"{column.Name}: {string.Join(", ", column.Cells.Select(cell => $"{cell.Key} {cell.Value}"))}");
+        var description = $"Table with {names.Length} rows ({rows}) and {all.Length} columns ({columns}). "
+            + $"{string.Join("; ", texts)}.";
         var lanes = SheetRow.OfLanes(rows, RowHeight, [.. marks]);
         return Picture.From(new Sheet(title, description, traces, Scale.Between(-0.5, all.Length - 0.5, columns), lanes)
         {
@@ -59,8 +61,10 @@ public static class GridChart
                 ("ticktext", groups.Select(group => PlotlyText.Literal(all[group.First].Name)).ToArray()),
                 ("ticks", ""),
             ],
-            Shapes = groups.Skip(1).Where(group => groups.Count < all.Length || (lastIsResult && group == groups[^1])).Select(group => Border(group.First, names.Length)),
-            Annotations = hasWords ? all.SelectMany((column, x) => names.Select((row, y) => Word(column[row], x, y, words))) : [],
+            Shapes = groups.Skip(1).Where(group => groups.Count < all.Length || (lastIsResult && group == groups[^1]))
+                .Select(group => Border(group.First, names.Length)),
+            Annotations = hasWords
+                ? all.SelectMany((column, x) => names.Select((row, y) => Word(column[row], x, y, words))) : [],
         });
     }
 

@@ -51,9 +51,11 @@ public static class LineChart
         var marks = series.Select((line, i) =>
             new Mark(line.Name, line.Color ?? Palette.ColorOf(i), line.Points.Select(point => (point.X, point.Y, point.Y))));
         var row = SheetRow.Of(y, height: 260, new Scale(y, points.Select(point => point.Y), padding: 0.04), [[.. marks]]);
-        var description = $"Line chart of {y.Title} against {x.Title}. {string.Join(" ", series.Select(s => Describe(s, x, y)))}";
+        var sentences = series.Select(s => Describe(s, x, y));
+        var description = $"Line chart of {y.Title} against {x.Title}. {string.Join(" ", sentences)}";
         var scale = new Scale(x, points.Select(point => point.X), padding: 0.03);
-        return Picture.From(new Sheet(title, description, traces, scale, row) { HasLegend = series.Count > 1, PrefersAutoRange = true });
+        return Picture.From(
+            new Sheet(title, description, traces, scale, row) { HasLegend = series.Count > 1, PrefersAutoRange = true });
     }
 
     internal static Func<double, double, string> Hover(string name, Axis x, Axis y)

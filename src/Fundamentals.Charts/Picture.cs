@@ -98,10 +98,11 @@ public sealed class Picture
     {
         if (RunChecks.ProblemWith(faults) is { } problem)
             throw new ArgumentException($"The chart {problem}.", nameof(faults));
+        var sentences = faults.Select(fault => DashboardChart.Describe(fault, Sheet.X.Format));
         return From(Sheet with
         {
             Columns = [.. Sheet.Columns.Select(run => run with { Faults = [.. run.Faults, .. faults] })],
-            Description = string.Join(' ', [Sheet.Description, .. faults.Select(fault => DashboardChart.Describe(fault, Sheet.X.Format))]),
+            Description = string.Join(' ', [Sheet.Description, .. sentences]),
         });
     }
 
@@ -130,7 +131,8 @@ public sealed class Picture
     /// <summary>Wraps finished figure JSON. The chart is its closest Plotly.NET equivalent.</summary>
     internal static Picture Of(GenericChart chart, string title, string altText, JsonObject figure) => new(chart, title, altText, figure);
 
-    internal static Picture Of(IEnumerable<Trace> traces, Layout layout, string title, string altText, IReadOnlyList<Frame>? frames = null)
+    internal static Picture Of(
+        IEnumerable<Trace> traces, Layout layout, string title, string altText, IReadOnlyList<Frame>? frames = null)
     {
         var chart = ChartOf(traces, layout);
         return new(() => chart, title, altText, frames ?? []);

@@ -30,8 +30,9 @@ internal sealed class PanelLines(Axis time, Axis metric, IReadOnlyList<Series> l
                 ("x", points.Select(point => point.X).ToArray()), ("y", points.Select(point => point.Y).ToArray()));
 
             // A halo keeps a line visible on solid red.
+            var halo = Attributes.Of(("color", Palette.Paper), ("width", 3.5));
             if (!line.IsArea && !line.IsDots && _stack.Any(area => styles.ColorOf(area) == Palette.Harm))
-                yield return Start().With(("showlegend", false), ("hoverinfo", "skip"), ("line", Attributes.Of(("color", Palette.Paper), ("width", 3.5))));
+                yield return Start().With(("showlegend", false), ("hoverinfo", "skip"), ("line", halo));
             var trace = Start().With(
                 ("name", name), ("showlegend", NeedsLegend && inLegend.Add(name)), ("line", styles.Of(line)),
                 ("marker", Attributes.Of(("color", color), ("size", 5))), ("cliponaxis", false), ("hoverinfo", "text"),
@@ -63,11 +64,13 @@ internal sealed class PanelLines(Axis time, Axis metric, IReadOnlyList<Series> l
         var (fill, first) = (FillOf(line), line.Points[0].Y);
         var outline = line.IsDots
             ? line.Points.SelectMany(point => Mark.Box(point.X, point.X, point.Y, point.Y))
-            : line.Points.Select(point => BaseOf(line, point.X) is var low && fill is null ? (point.X, point.Y, point.Y) : (point.X, low, low + point.Y));
+            : line.Points.Select(point => BaseOf(line, point.X) is var low && fill is null
+                ? (point.X, point.Y, point.Y) : (point.X, low, low + point.Y));
         var isLimit = line.IsTheory && line.Points.All(point => point.Y == first);
         var isNamed = !NeedsLegend && (line.IsTheory || lines.Count(other => !other.IsTheory) > 1);
         var label = isLimit ? $"{line.Name}: {(metric with { Unit = null }).Format(first)}" : line.Name;
-        return new(line.Name, styles.ColorOf(line), outline) { Fill = fill, Label = isNamed && label.Length > 0 ? label : null };
+        return new(line.Name, styles.ColorOf(line), outline)
+            { Fill = fill, Label = isNamed && label.Length > 0 ? label : null };
     }
 
     /// <summary>Adds up the areas that one is stacked on.</summary>
@@ -83,7 +86,7 @@ internal sealed class PanelLines(Axis time, Axis metric, IReadOnlyList<Series> l
         return to.X <= x || from.X == to.X ? to.Y : double.Lerp(from.Y, to.Y, (x - from.X) / (to.X - from.X));
     }
 
-    /// <summary>If most samples are the same time apart, inserts a null wherever one is missing, which breaks the line.</summary>
+    /// <summary>If most samples are evenly spaced, inserts a null for each missing one, to break the line.</summary>
     private static List<(double X, double? Y)> PointsOf(Series line)
     {
         const double tolerance = 1.01, almostTwo = 1.9;

@@ -10,7 +10,8 @@ internal static class FigureJson
     private static readonly Lazy<string> DefaultTemplate = new(() => Write(ChartTemplates.plotly));
 
     private static readonly Type[] PlainTypes =
-        [typeof(DynamicObj.DynamicObj), typeof(Trace), typeof(Layout), typeof(Config), typeof(Plotly.NET.LayoutObjects.LinearAxis)];
+        [typeof(DynamicObj.DynamicObj), typeof(Trace), typeof(Layout), typeof(Config),
+         typeof(Plotly.NET.LayoutObjects.LinearAxis)];
 
     public const int DefaultSize = 600;
 
@@ -20,7 +21,8 @@ internal static class FigureJson
     /// <param name="altText">What the picture shows, in words.</param>
     /// <param name="frames">The frames of a slider, in plotly.js's form.</param>
     /// <param name="subtitle">Smaller text under the title.</param>
-    public static JsonObject Of(GenericChart chart, string? title, string altText, IReadOnlyList<Frame> frames, string subtitle = "")
+    public static JsonObject Of(
+        GenericChart chart, string? title, string altText, IReadOnlyList<Frame> frames, string subtitle = "")
     {
         var layout = JsonNode.Parse(Write(GenericChart.getLayout(chart)))!.AsObject();
         ApplyHouseStyle(layout);
@@ -92,7 +94,11 @@ internal static class FigureJson
         ["text"] = string.Join("<br>", lines),
 
         // plotly draws the first of several lines half a line higher than a single one, however many they are.
-        ["pad"] = new JsonObject { ["l"] = HouseStyle.TitlePadding, ["t"] = HouseStyle.TitlePadding + (lines.Length > 1 ? HouseStyle.TitleLine / 2 : 0) },
+        ["pad"] = new JsonObject
+        {
+            ["l"] = HouseStyle.TitlePadding,
+            ["t"] = HouseStyle.TitlePadding + (lines.Length > 1 ? HouseStyle.TitleLine / 2 : 0),
+        },
     };
 
     /// <summary>Writes the same text as Plotly.NET's serializer.</summary>

@@ -84,7 +84,8 @@ public static class ModelMap
         ("y0", y - 0.27),
         ("y1", y + 0.27),
         ("fillcolor", verdict switch { Violated => Palette.FaintRed, Satisfied => Palette.FaintGreen, Undecided => Palette.Grid, _ => Palette.FaintBlue }),
-        ("line", Attributes.Of(("width", verdict is Violated ? 2 : 1), ("color", verdict is Violated ? Palette.Harm : Palette.Reference))));
+        ("line", Attributes.Of(("width", verdict is Violated ? 2 : 1),
+            ("color", verdict is Violated ? Palette.Harm : Palette.Reference))));
 
     private static IEnumerable<DynamicObj.DynamicObj> Arrows() =>
         from model in ConsistencyModel.All

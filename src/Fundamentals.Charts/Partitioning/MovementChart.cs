@@ -29,7 +29,8 @@ public static class MovementChart
         var marks = rows.Nodes.Select((node, i) => new Mark(
             node, Palette.Ink, Mark.Box(0, rows.Beside(i).Length > 0 ? rows.End : rows.Total(i), i + 0.4, i - 0.4)));
         var lanes = SheetRow.OfLanes("node before the change", laneHeight: 44, [.. marks]);
-        return Picture.From(new Sheet(title, MovementText.Describe(movement), traces, Scale.Between(0, rows.End, "keys (count)"), lanes)
+        var scale = Scale.Between(0, rows.End, "keys (count)");
+        return Picture.From(new Sheet(title, MovementText.Describe(movement), traces, scale, lanes)
         {
             Subtitle = MovementText.Summary(movement) ?? "",
             HasLegend = true,

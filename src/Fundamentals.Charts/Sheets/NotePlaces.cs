@@ -39,7 +39,8 @@ internal sealed class NotePlaces
         (_x, _width, _height) = (sheet.X, width, above + row.Height);
         _faults = sheet.Columns[column].Faults;
         (_cell, _taken) = (_height / 63, new ulong[(int)(width / Slice) + 1]);
-        _marks = Array.ConvertAll(row.Marks[column], mark => Trace(mark, y => _height - (row.Scale.FractionOf(y) * row.Height)));
+        _marks = Array.ConvertAll(
+            row.Marks[column], mark => Trace(mark, y => _height - (row.Scale.FractionOf(y) * row.Height)));
         foreach (var (_, at) in sheet.Thresholds)
             _taken[SliceOf(_x.FractionOf(at) * width)] = ulong.MaxValue;
     }
@@ -85,7 +86,8 @@ internal sealed class NotePlaces
         var isInArea = own >= 0 && note.IsLabel && _marks[own].Mark.Fill is not null;
         var y = own >= 0 ? HeightOf(own, x, isInArea) : _marks.Select((_, i) => HeightOf(i, x, false)).Append(_height).Min();
         var (point, text) = (new Spot(x, y), Font.Clean(note.Text, MaxLength));
-        var (blocked, area) = Obstacles(isInArea ? own : -1, isLimit: own >= 0 && _marks[own].Mark is { Color: Palette.Reference, Fill: null });
+        var isLimit = own >= 0 && _marks[own].Mark is { Color: Palette.Reference, Fill: null };
+        var (blocked, area) = Obstacles(isInArea ? own : -1, isLimit);
         var lane = LaneOf(note);
         var longestWord = text.Split(' ').Max(Text.WidthOf);
         (double Cost, Box Box, List<string> Lines, bool IsInside) best = (double.MaxValue, default, [], false);
@@ -113,7 +115,8 @@ internal sealed class NotePlaces
     // Among many faults, a sentence that crosses another fault's band seems to explain that one too.
     private (double Left, double Right) LaneOf(ChartNote note)
     {
-        if (_faults.DistinctBy(fault => fault.Name).Count() < 3 || !_faults.Any(fault => fault.From <= note.At && note.At <= fault.To))
+        var isDuringFault = _faults.Any(fault => fault.From <= note.At && note.At <= fault.To);
+        if (_faults.DistinctBy(fault => fault.Name).Count() < 3 || !isDuringFault)
             return (double.MinValue, double.MaxValue);
         var ends = _faults.Where(fault => fault.To < note.At).Select(fault => _x.FractionOf(fault.To) * _width);
         var starts = _faults.Where(fault => fault.From > note.At).Select(fault => _x.FractionOf(fault.From) * _width);
@@ -128,12 +131,14 @@ internal sealed class NotePlaces
     }
 
     private (double Cost, Box Box, List<string> Lines, bool IsInside) Search(
-        Spot point, List<string> lines, bool hasBadge, ulong[] blocked, ulong[] area, (double Left, double Right) lane, double least)
+        Spot point, List<string> lines, bool hasBadge, ulong[] blocked, ulong[] area,
+        (double Left, double Right) lane, double least)
     {
         var (width, height) = (lines.Max(Text.WidthOf) + (hasBadge ? BadgeWidth : 0), (lines.Count * LineHeight) + 2.0);
         var (best, isInside) = (new Spot(0, 0), false);
         var heights = Enumerable.Range(0, Math.Max(1, (int)((_height - height - 2) / Slice)))
-            .Select(i => 6.0 + (i * Slice)).Select(top => (top, Bits(top, top + height), Math.Abs(top + (height / 2) - point.Y))).ToArray();
+            .Select(i => 6.0 + (i * Slice))
+            .Select(top => (top, Bits(top, top + height), Math.Abs(top + (height / 2) - point.Y))).ToArray();
 
         // A badge should be next to its point, and a label centered on it. The search moves outward from there.
         var handle = hasBadge ? 10 : width / 2;
@@ -224,5 +229,6 @@ internal sealed class NotePlaces
     private int SliceOf(double x) => x < 0 ? 0 : (int)((x < _width ? x : _width) / Slice);
 
     private ulong Bits(double top, double bottom) =>
-        (ulong.MaxValue << (top < 0 ? 0 : (int)(top / _cell))) & (ulong.MaxValue >> (bottom >= _height ? 0 : 63 - (int)(bottom / _cell)));
+        (ulong.MaxValue << (top < 0 ? 0 : (int)(top / _cell)))
+        & (ulong.MaxValue >> (bottom >= _height ? 0 : 63 - (int)(bottom / _cell)));
 }

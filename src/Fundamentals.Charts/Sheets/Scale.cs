@@ -36,7 +36,8 @@ internal sealed class Scale
         new(new Axis(label), [from], padding: 0) { From = from, To = to };
 
     /// <summary>Converts a value to the unit of plotly.js's ranges and annotations.</summary>
-    public double PlaceOf(double value) => _axis.IsLogarithmic ? Math.Round(Math.Log10(Math.Max(value, double.Epsilon)), 6) : value;
+    public double PlaceOf(double value) =>
+        _axis.IsLogarithmic ? Math.Round(Math.Log10(Math.Max(value, double.Epsilon)), 6) : value;
 
     /// <summary>Finds how far along the axis a value lies, from 0 to 1.</summary>
     public double FractionOf(double value) => Math.Clamp((PlaceOf(value) - From) / (To - From), 0, 1);
@@ -52,9 +53,11 @@ internal sealed class Scale
     // The revision says what the axis measures, even where it has no title.
     public Plotly.NET.LayoutObjects.LinearAxis Draw(bool isFixed)
     {
-        var drawn = LineChart.Draw(_axis, _values).With(("exponentformat", "none"), ("uirevision", PlotlyText.Literal(_axis.Title)));
+        var drawn = LineChart.Draw(_axis, _values)
+            .With(("exponentformat", "none"), ("uirevision", PlotlyText.Literal(_axis.Title)));
         if (isFixed)
             drawn.With(("range", new[] { From, To }));
-        return IsNamedByTicks ? drawn.With(("title", Attributes.Of(("text", ""))), ("ticksuffix", PlotlyText.Literal($" {_axis.Unit}".TrimEnd()))) : drawn;
+        var suffix = PlotlyText.Literal($" {_axis.Unit}".TrimEnd());
+        return IsNamedByTicks ? drawn.With(("title", Attributes.Of(("text", ""))), ("ticksuffix", suffix)) : drawn;
     }
 }

@@ -66,7 +66,8 @@ internal sealed class SheetLayout
             ("hovermode", "closest"),
             ("barmode", _sheet.BarMode),
             ("showlegend", _sheet.HasLegend),
-            ("legend", Attributes.Of(("orientation", "h"), ("x", 0), ("y", 1), ("yanchor", "bottom"), ("traceorder", "normal"))));
+            ("legend", Attributes.Of(
+                ("orientation", "h"), ("x", 0), ("y", 1), ("yanchor", "bottom"), ("traceorder", "normal"))));
         for (var column = 0; column < _bands.Length; column++)
             layout.With((Sheet.AxisName("xaxis", column), DrawColumn(column)));
         for (var row = 0; row < _rows.Length; row++)
@@ -79,7 +80,8 @@ internal sealed class SheetLayout
     private static List<string> NameOf(SheetRow row) =>
         Wrap(NameFont, new Axis(row.Name).Heading, row.Lanes.Count > 0 ? HouseStyle.Width : LabelWidth);
 
-    private static List<string> DetailOf(SheetRow row) => Wrap(NotePlaces.Text, row.Detail, LabelWidth + (row.HasAxis ? 0 : 20));
+    private static List<string> DetailOf(SheetRow row) =>
+        Wrap(NotePlaces.Text, row.Detail, LabelWidth + (row.HasAxis ? 0 : 20));
 
     private static int LabelHeightOf(SheetRow row) => (NameOf(row).Count + DetailOf(row).Count) * 18;
 
@@ -98,7 +100,8 @@ internal sealed class SheetLayout
     ];
 
     /// <summary>Places a row's notes and then its lines' names, and makes more room above it until they fit.</summary>
-    private (int, List<(int, PlacedNote)>) PlaceNotes(SheetRow row, List<(ChartNote Note, int Number, int Row, int Column)> notes)
+    private (int, List<(int, PlacedNote)>) PlaceNotes(
+        SheetRow row, List<(ChartNote Note, int Number, int Row, int Column)> notes)
     {
         var named = row.Marks[0].Index().Where(mark => mark.Item.Label is not null
             && !notes.Exists(one => one.Note is { IsLabel: true } note && note.On == mark.Item.Name
@@ -158,15 +161,18 @@ internal sealed class SheetLayout
         {
             var (isFault, top) = (i < _bands[column].Count - _sheet.Thresholds.Count, _tops[0] - _rows[0].Above - rise);
             var (from, to) = (Math.Max(period.From, _sheet.X.Lowest), Math.Min(period.To, _sheet.X.Highest));
-            var (color, isThin) = (isFault ? Palette.Harm : Palette.Ink, (_sheet.X.FractionOf(to) - _sheet.X.FractionOf(from)) * _width < 3);
+            var color = isFault ? Palette.Harm : Palette.Ink;
+            var isThin = (_sheet.X.FractionOf(to) - _sheet.X.FractionOf(from)) * _width < 3;
             _shapes.Add(Attributes.Of(
                 ("type", isThin ? "line" : "rect"), ("layer", isThin ? "above" : "below"), ("fillcolor", Palette.FaintRed),
                 ("xref", xref), ("x0", from), ("x1", isThin ? from : to),
                 ("yref", "paper"), ("y0", 0), ("y1", Y(isThin ? top + (lines.Count * BandLine) + 3 : top)),
-                ("line", Attributes.Of(("color", isThin ? color : Palette.Paper), ("width", isThin ? 1.5 : 1), ("dash", isThin ? "dash" : "solid")))));
+                ("line", Attributes.Of(("color", isThin ? color : Palette.Paper),
+                    ("width", isThin ? 1.5 : 1), ("dash", isThin ? "dash" : "solid")))));
             if (lines.Count > 0)
             {
-                Write("band", Join(lines, isBold: true), 12, color, _sheet.X.PlaceOf(_sheet.X.ValueAt(center / _width)), top + 2)
+                var x = _sheet.X.PlaceOf(_sheet.X.ValueAt(center / _width));
+                Write("band", Join(lines, isBold: true), 12, color, x, top + 2)
                     .With(("xref", xref), ("xanchor", "center"), ("align", "center"));
             }
         }
@@ -196,10 +202,12 @@ internal sealed class SheetLayout
 
         // Notes follow their points only sideways, so zooming changes only the horizontal scale of a row with notes.
         var axis = row.Scale.Draw(HasFixedRanges).With(
-            ("title", Attributes.Of(("text", ""))), ("ticksuffix", ""), ("domain", new[] { Y(top + row.Height), Y(top) }), ("anchor", "x"),
+            ("title", Attributes.Of(("text", ""))), ("ticksuffix", ""),
+            ("domain", new[] { Y(top + row.Height), Y(top) }), ("anchor", "x"),
             ("visible", row.HasAxis), ("fixedrange", _rows[index].Notes.Count > 0 || !row.HasAxis));
         return row.Lanes.Count == 0 ? axis.With(("nticks", Math.Max(3, row.Height / 32))) : axis.With(
-            ("type", "category"), ("zeroline", false), ("ticksuffix", " "), ("tickfont", Attributes.Of(("size", 13), ("color", Palette.Ink))));
+            ("type", "category"), ("zeroline", false), ("ticksuffix", " "),
+            ("tickfont", Attributes.Of(("size", 13), ("color", Palette.Ink))));
     }
 
     private void DrawNote(PlacedNote placed, string xref, int top)
@@ -208,7 +216,8 @@ internal sealed class SheetLayout
         var at = Math.Clamp(note.At, _sheet.X.Lowest, _sheet.X.Highest);
         var (dx, dy) = (Math.Round(box.Left - point.X), Math.Round(point.Y - box.Top));
         Item Text(string name, string text, string ink, double right) =>
-            Write(name, text, 13, ink, _sheet.X.PlaceOf(at), top + point.Y).With(("xref", xref), ("xshift", right), ("yshift", dy - 1));
+            Write(name, text, 13, ink, _sheet.X.PlaceOf(at), top + point.Y)
+                .With(("xref", xref), ("xshift", right), ("yshift", dy - 1));
 
         // These are paths, because plotly.js takes the logarithm of a line's or circle's pixels on a logarithmic axis.
         void Shape(string name, FormattableString path) => _shapes.Add(Attributes.Of(
@@ -222,7 +231,8 @@ internal sealed class SheetLayout
             Shape(number > 0 ? "leader" : "label leader", $"M0,0L{(int)nearX},{(int)nearY}");
         if (number == 0)
         {
-            var label = Text("label", Join(lines), color, dx + Math.Round(box.Width / 2)).With(("xanchor", "center"), ("align", "center"));
+            var label = Text("label", Join(lines), color, dx + Math.Round(box.Width / 2))
+                .With(("xanchor", "center"), ("align", "center"));
 
             // On a narrow page the area shrinks, and text in the paper's color would vanish beside it.
             if (color == Palette.Paper)
@@ -231,7 +241,8 @@ internal sealed class SheetLayout
         }
 
         var (x, y) = ((int)dx + 10, (int)dy - 9);
-        Shape("badge", $"M{x - 9},{y}C{x - 9},{y + 12} {x + 9},{y + 12} {x + 9},{y}C{x + 9},{y - 12} {x - 9},{y - 12} {x - 9},{y}Z");
+        Shape("badge",
+            $"M{x - 9},{y}C{x - 9},{y + 12} {x + 9},{y + 12} {x + 9},{y}C{x + 9},{y - 12} {x - 9},{y - 12} {x - 9},{y}Z");
         Text("number", $"<b>{number}</b>", Palette.Paper, x).With(("xanchor", "center"), ("yanchor", "middle"), ("yshift", y));
         Text("sentence", Join(lines), color, dx + NotePlaces.BadgeWidth - 1).With(("yshift", dy));
     }

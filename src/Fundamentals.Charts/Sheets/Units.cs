@@ -19,7 +19,9 @@ internal sealed class Units
     private readonly Scale _scale;
     private readonly Row[] _rows;
 
-    public Units(Axis? time, IReadOnlyList<(string Name, string Color)> outcomes, IEnumerable<(string Name, IEnumerable<(double At, string Outcome)> Units)> rows)
+    public Units(
+        Axis? time, IReadOnlyList<(string Name, string Color)> outcomes,
+        IEnumerable<(string Name, IEnumerable<(double At, string Outcome)> Units)> rows)
     {
         ArgumentNullException.ThrowIfNull(outcomes);
         ArgumentNullException.ThrowIfNull(rows);
@@ -33,8 +35,10 @@ internal sealed class Units
         last = Math.Max(last, _rows.SelectMany(row => row.Units).Select(unit => SlotOf(unit.At) + 1).DefaultIfEmpty().Max());
         _scale = Scale.Between(first * _slot, Math.Max(last, time is null ? 20 : 0) * _slot);
         _scale = time is null ? _scale : new Scale(time, [_scale.From, _scale.To], 0);
-        var fullest = _rows.SelectMany(row => row.Units.CountBy(unit => SlotOf(unit.At))).Select(slot => slot.Value).DefaultIfEmpty(1).Max();
-        while (time is not null && Math.Ceiling((double)fullest / _across) * Pitch > RowHeight && Pitch * _across / (_across + 1) >= 5)
+        var fullest = _rows.SelectMany(row => row.Units.CountBy(unit => SlotOf(unit.At)))
+            .Select(slot => slot.Value).DefaultIfEmpty(1).Max();
+        while (time is not null && Math.Ceiling((double)fullest / _across) * Pitch > RowHeight
+            && Pitch * _across / (_across + 1) >= 5)
             _across++;
         _perSquare = (int)Math.Ceiling((double)fullest / (_across * MaxLevels));
         _levels = _rows.SelectMany(SquaresOf).Select(square => square.Level + 1).DefaultIfEmpty(1).Max();
@@ -49,20 +53,23 @@ internal sealed class Units
         foreach (var (index, row) in _rows.Index())
         {
             var squares = SquaresOf(row).ToList();
-            traces.AddRange(squares.GroupBy(square => square.Kind).Select(kind => Bars([.. kind], index, listed.Add(kind.Key))));
+            traces.AddRange(squares.GroupBy(one => one.Kind).Select(kind => Bars([.. kind], index, listed.Add(kind.Key))));
             var half = _slot / _across / 2;
             var outline = squares.SelectMany(square => Mark.Box(square.X - half, square.X + half, 0, square.Level + 1));
             var (name, harm) = (row.Name.Split('\n', 2), Count(row, Palette.Harm));
             var height = (int)Math.Round(_levels * Math.Min(Pitch, 30));
-            rows.Add(new(name[0], name is [_, var detail] ? detail : harm, height, Scale.Between(0, _levels), [new Mark(name[0], Palette.Ink, outline)])
+            var mark = new Mark(name[0], Palette.Ink, outline);
+            rows.Add(new(name[0], name is [_, var detail] ? detail : harm, height, Scale.Between(0, _levels), [mark])
             {
                 HasAxis = false,
                 IsDetailHarm = harm.Length > 0,
             });
         }
 
-        var description = _rows.Select(row => $"{row.Name.Replace("\n", ", ")}: {(row.Units.Length > 0 ? Count(row) : "none")}{When(row)}.");
-        return Picture.From(new Sheet(title, $"A row of squares for each group. {string.Join(' ', description)}", traces, _scale, rows)
+        var sentences = _rows.Select(row =>
+            $"{row.Name.Replace("\n", ", ")}: {(row.Units.Length > 0 ? Count(row) : "none")}{When(row)}.");
+        var description = $"A row of squares for each group. {string.Join(' ', sentences)}";
+        return Picture.From(new Sheet(title, description, traces, _scale, rows)
         {
             HasLegend = true,
             BarMode = "overlay",
@@ -80,7 +87,9 @@ internal sealed class Units
         }
 
         var known = Numbers.List([.. _outcomes.Select(outcome => outcome.Name)]);
-        throw new ArgumentException($"'{row}' has '{unit.Outcome}' at {unit.At}, but needs a finite time and one of the listed outcomes: {known}.", nameof(row));
+        throw new ArgumentException(
+            $"'{row}' has '{unit.Outcome}' at {unit.At}, but needs a finite time and one of the listed outcomes: {known}.",
+            nameof(row));
     }
 
     // Without the tolerance, 0.6 / 0.2 would round down to 2.
@@ -126,7 +135,8 @@ internal sealed class Units
         select $"{_outcomes[kind.Key].Name}: {Numbers.Count(kind.Value)} of {Numbers.Count(row.Units.Length)}");
 
     private string When(Row row) =>
-        _time is not null && row.Units.Where(unit => _outcomes[unit.Kind].Color == Palette.Harm).Select(unit => unit.At).ToList() is [_, ..] times
+        _time is not null && row.Units.Where(unit => _outcomes[unit.Kind].Color == Palette.Harm)
+            .Select(unit => unit.At).ToList() is [_, ..] times
             ? $"; the first harm is at {_time.Format(times.Min())} and the last at {_time.Format(times.Max())}"
             : "";
 

@@ -55,8 +55,8 @@ public static class DashboardChart
     private static Picture Draw(string title, Axis time, IReadOnlyList<DashboardRun> runs)
     {
         var styles = new LineStyles(runs[^1]);
-        PanelLines[][] panels =
-            [.. runs.Select(run => run.Panels.Select(panel => new PanelLines(time, panel.Metric, panel.Lines, styles)).ToArray())];
+        PanelLines[][] panels = [.. runs.Select(run =>
+            run.Panels.Select(panel => new PanelLines(time, panel.Metric, panel.Lines, styles)).ToArray())];
         var rows = runs[^1].Panels.Select((panel, row) => SheetRow.Of(
             panel.Metric,
             panels[0].Length == 1 ? 220 : panel.Lines.Count > 1 ? 140 : panels[0].Length == 2 ? 110 : 80,
@@ -67,7 +67,8 @@ public static class DashboardChart
         var times = runs.SelectMany(run => run.Panels).SelectMany(panel => panel.Lines).SelectMany(line => line.Points);
         var description = $"{Numbers.Of(panels[0].Length, "metric")} over {time.Title}. "
             + string.Join(" ", runs.SelectMany(run => Describe(run, time)));
-        return Picture.From(new Sheet(title, description, [.. traces], new Scale(time, times.Select(point => point.X), 0), [.. rows])
+        var scale = new Scale(time, times.Select(point => point.X), 0);
+        return Picture.From(new Sheet(title, description, [.. traces], scale, [.. rows])
         {
             Columns = runs,
             HasLegend = inLegend.Count > 0,

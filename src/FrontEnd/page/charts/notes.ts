@@ -31,7 +31,8 @@ function move(annotation: Annotation, scale: number, headingLength: number): voi
   } else if (name === "label") {
     // The label will be wrapped again, and then grow upward, away from its point.
     const bottom = (yshift ?? 0) - countLines(text) * lineHeight;
-    Object.assign(annotation, { text: oneLine(text), xshift: xshift * scale }, bottom < 0 ? {} : { yshift: bottom, yanchor: "bottom" });
+    const anchor = bottom < 0 ? {} : { yshift: bottom, yanchor: "bottom" };
+    Object.assign(annotation, { text: oneLine(text), xshift: xshift * scale }, anchor);
   } else if (name === "heading") {
     annotation.text = wrap(text, headingLength);
   }

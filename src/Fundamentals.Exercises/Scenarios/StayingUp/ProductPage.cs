@@ -47,7 +47,8 @@ public static partial class ProductPage
         ArgumentNullException.ThrowIfNull(design);
         ArgumentNullException.ThrowIfNull(addFaults);
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(customerEvery, TimeSpan.Zero);
-        var simulation = new Simulation(seed: 1, new SimulationOptions { Link = new() { Latency = Latency.LogNormal(TimeSpan.FromMilliseconds(10), 0.3) } });
+        var latency = Latency.LogNormal(TimeSpan.FromMilliseconds(10), 0.3);
+        var simulation = new Simulation(seed: 1, new SimulationOptions { Link = new() { Latency = latency } });
         foreach (var part in Parts)
             simulation.AddNode(part, new Service());
         var log = new PageLog();
