@@ -150,7 +150,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         """));
 
     [Theory]
-    [InlineData("cures-chart", "limit: 100", "limit: 300", "a bounded queue: is still down")]
+    [InlineData("cures-chart", "limit: 100", "limit: 300", "a bounded queue: the shop is still down")]
     [InlineData("phi-price", "minDeviationMs: 10", "minDeviationMs: 100", "2.82 s       0.2")]
     [InlineData("policy-chart", "b.ErrorRate = 1", "b.ErrorRate = 0.5", "15 (b is slow), 42 (b returns errors)")]
     public async Task Cell_ChangedAsThePromptSays_ShowsTheEffect(string cell, string from, string to, string expected)

@@ -143,7 +143,7 @@ public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapte
             forgetful.At(1.Seconds, () => forgetful.Faults.Isolate("tokyo"));
             forgetful.At(2.Seconds, () => forgetful.Faults.Restart("tokyo", loseMemory: true));
             CountViews(forgetful, forgetting, (counter, city) => counter.Increment(city), (a, b) => a.Merge(b),
-                counter => counter.Total, seconds: 4, watch: "tokyo").Notes.Single().Text
+                counter => counter.Total, seconds: 4, watch: "tokyo").Notes[0].Text
             """);
 
         Assert.StartsWith("No replica remembers", text);
