@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
 # Usage: run.sh [BASELINE_COMMIT] [ROUNDS]
-# Times the README's 'serve' command in fresh clones of the baseline (default edb48dde) and of HEAD, and samples its
+# Times the README's 'serve' command in fresh clones of the baseline (default 909d16e1) and of HEAD, and samples its
 # memory. Each round (default 3) adds two restarts, so 0 rounds compare only the first start. Linux only.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
-baseline=$(git -C "$root" rev-parse --short=8 "${1:-edb48dde}^{commit}")
+baseline=$(git -C "$root" rev-parse --short=8 "${1:-909d16e1}^{commit}")
 current=$(git -C "$root" rev-parse --short=8 HEAD)
 rounds=${2:-3}
 [[ $rounds =~ ^[0-9]+$ ]] || { echo "ROUNDS must be 0 or more. Usage: run.sh [BASELINE_COMMIT] [ROUNDS]" >&2; exit 2; }
@@ -113,5 +113,5 @@ measure_clone "$baseline" baseline
 # Releases up to edb48dde can't be built in a folder with such a name.
 measure_clone "$current" "O'Brien's course #1"
 echo "Fresh clone, $current against $baseline:" \
-    "readable $(divide "${first_starts[2]}" "${first_starts[0]}" 2) (target 0.60)," \
-    "runnable $(divide "${first_starts[3]}" "${first_starts[1]}" 2) (target 1.00)"
+    "readable $(divide "${first_starts[2]}" "${first_starts[0]}" 2)," \
+    "runnable $(divide "${first_starts[3]}" "${first_starts[1]}" 2)"

@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Text.Json;
 using Fundamentals.Notebooks.Dependencies;
 using Fundamentals.Notebooks.Documents;
@@ -14,6 +15,9 @@ internal sealed record BrokenRule(string Find, string Replace, string Experiment
     private static readonly JsonSerializerOptions Strict =
         new(JsonSerializerOptions.Web) { RespectRequiredConstructorParameters = true };
 
+    // The cases of a chapter all look at the same cells.
+    private static readonly ConcurrentDictionary<string, CellAnalysis> Analyses = new(StringComparer.Ordinal);
+
     public static IReadOnlyList<BrokenRule> Of(Cell cell) => cell.Metadata["breaks"].Deserialize<BrokenRule[]>(Strict) ?? [];
 
     /// <summary>Lists the experiment and the earlier cells that it needs, in the notebook's order.</summary>
@@ -26,7 +30,7 @@ internal sealed record BrokenRule(string Find, string Replace, string Experiment
         HashSet<string> missing = [];
         foreach (var cell in code.Take(last + 1).Reverse())
         {
-            var symbols = CellAnalyzer.Analyze(cell.Source);
+            var symbols = Analyses.GetOrAdd(cell.Source, source => CellAnalyzer.Analyze(source));
             var names = symbols.Declares.Select(declaration => declaration.Name).ToList();
             if (cell.Id != Experiment && !missing.Overlaps(names))
                 continue;
