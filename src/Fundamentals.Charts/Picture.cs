@@ -1,4 +1,5 @@
 using System.Text.Json.Nodes;
+using Microsoft.FSharp.Collections;
 using Plotly.NET;
 
 namespace Fundamentals.Charts;
@@ -15,7 +16,8 @@ public sealed class Picture
     private readonly Sheet? _sheet;
 
     // A sheet is laid out only when it's shown, so that adding notes to it costs nothing.
-    private Picture(Func<GenericChart> chart, string? title, string altText, IReadOnlyList<Frame> frames, Sheet? sheet = null)
+    private Picture(
+        Func<GenericChart> chart, string? title, string altText, IReadOnlyList<Frame> frames, Sheet? sheet = null)
     {
         (_chart, Title, AltText, HasFrames, _sheet) = (new(chart), title ?? string.Empty, altText, frames.Count > 0, sheet);
         _figure = new(() => FigureJson.Of(Chart, title, altText, frames, sheet?.FullSubtitle ?? ""));
@@ -87,8 +89,8 @@ public sealed class Picture
     /// <inheritdoc cref="WithSubtitle" path="/exception"/>
     public Picture WithNotes(params IEnumerable<ChartNote> notes)
     {
-        var last = Sheet.Columns[^1];
-        return From(Sheet with { Columns = [.. Sheet.Columns.SkipLast(1), last with { Notes = [.. last.Notes, .. notes] }] });
+        var noted = Sheet.Columns[^1] with { Notes = [.. Sheet.Columns[^1].Notes, .. notes] };
+        return From(Sheet with { Columns = [.. Sheet.Columns.SkipLast(1), noted] });
     }
 
     /// <summary>Returns the chart with named red bands. Among columns, the nth reaches from n - 0.5 to n + 0.5.</summary>
@@ -142,5 +144,5 @@ public sealed class Picture
         new(() => ChartOf(sheet.Traces, new SheetLayout(sheet).Draw()), sheet.Title, sheet.Describe(), [], sheet);
 
     private static GenericChart ChartOf(IEnumerable<Trace> traces, Layout layout) => GenericChart.NewMultiChart(
-        Microsoft.FSharp.Collections.ListModule.OfSeq(traces), layout, Defaults.DefaultConfig, Defaults.DefaultDisplayOptions);
+        ListModule.OfSeq(traces), layout, Defaults.DefaultConfig, Defaults.DefaultDisplayOptions);
 }

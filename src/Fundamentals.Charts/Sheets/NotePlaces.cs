@@ -96,10 +96,12 @@ internal sealed class NotePlaces
             // Each line costs, so a narrower wrapping can't beat a place that is good enough.
             if (best.Cost <= LineCost * (best.Lines.Count + 1))
                 break;
-            var lines = WrapEvenly(text, Math.Min(Math.Max(width, longestWord + 1), _width - BadgeWidth - Slice), longestWord);
-            if (lines.Count != best.Lines.Count && Search(point, lines, number > 0, blocked, area, lane, best.Cost) is var place
-                && place.Cost < best.Cost)
-                best = place;
+            var room = Math.Min(Math.Max(width, longestWord + 1), _width - BadgeWidth - Slice);
+            var lines = WrapEvenly(text, room, longestWord);
+            if (lines.Count == best.Lines.Count)
+                continue;
+            var place = Search(point, lines, number > 0, blocked, area, lane, best.Cost);
+            best = place.Cost < best.Cost ? place : best;
         }
 
         for (var i = SliceOf(best.Box.Left - Slice); i <= SliceOf(best.Box.Right + Slice); i++)
@@ -157,10 +159,10 @@ internal sealed class NotePlaces
             foreach (var (top, bits, distance) in heights)
             {
                 var inside = (within & bits) == bits;
-                var (cost, overlap) = (across + (inside ? distance / 4 : distance), (inside ? solid : solid | touched) & bits);
-                if (cost >= least || (overlap != 0 && (cost += BitOperations.PopCount(overlap) * OverlapCost) >= least))
-                    continue;
-                (least, best, isInside) = (cost, new(left, top), inside);
+                var overlap = BitOperations.PopCount((inside ? solid : solid | touched) & bits);
+                var cost = across + (inside ? distance / 4 : distance) + (overlap * OverlapCost);
+                if (cost < least)
+                    (least, best, isInside) = (cost, new(left, top), inside);
             }
         }
 

@@ -108,7 +108,8 @@ internal sealed class SheetLayout
                 && note.Text.Contains(note.On, StringComparison.OrdinalIgnoreCase))).ToList();
 
         // Sentences get their room in advance, so that a chart seldom changes its height under a control.
-        var least = Math.Max(notes.Exists(note => note.Number > 0) ? TwoLines + 10 : Gap, LabelHeightOf(row) - row.Height + 6);
+        var reserved = notes.Exists(note => note.Number > 0) ? TwoLines + 10 : Gap;
+        var least = Math.Max(reserved, LabelHeightOf(row) - row.Height + 6);
         if (notes.Count + named.Count == 0)
             return (least, []);
         for (var above = least; ; above += TwoLines)
@@ -243,7 +244,8 @@ internal sealed class SheetLayout
         var (x, y) = ((int)dx + 10, (int)dy - 9);
         Shape("badge",
             $"M{x - 9},{y}C{x - 9},{y + 12} {x + 9},{y + 12} {x + 9},{y}C{x + 9},{y - 12} {x - 9},{y - 12} {x - 9},{y}Z");
-        Text("number", $"<b>{number}</b>", Palette.Paper, x).With(("xanchor", "center"), ("yanchor", "middle"), ("yshift", y));
+        Text("number", $"<b>{number}</b>", Palette.Paper, x)
+            .With(("xanchor", "center"), ("yanchor", "middle"), ("yshift", y));
         Text("sentence", Join(lines), color, dx + NotePlaces.BadgeWidth - 1).With(("yshift", dy));
     }
 

@@ -2,7 +2,7 @@ using Plotly.NET;
 
 namespace Fundamentals.Charts;
 
-/// <summary>Stacks one square per request or person in slots of time. Squares are bars, so they shrink with the page.</summary>
+/// <summary>Stacks one square per request or person. Squares are bars, so they shrink with the page.</summary>
 internal sealed class Units
 {
     private const int PlotWidth = 600;
@@ -29,10 +29,11 @@ internal sealed class Units
         _rows = [.. rows.Select(row => new Row(row.Name, [.. row.Units.Select(unit => (unit.At, KindOf(row.Name, unit)))]))];
         if (_rows.Length == 0 || time is { IsLogarithmic: true })
             throw new ArgumentException("Pass at least one row, and a time axis that isn't logarithmic.", nameof(rows));
-        var span = new Scale(time ?? new(""), _rows.SelectMany(row => row.Units).Select(unit => unit.At).DefaultIfEmpty(), 0);
+        var times = _rows.SelectMany(row => row.Units).Select(unit => unit.At).ToList();
+        var span = new Scale(time ?? new(""), times.DefaultIfEmpty(), 0);
         _slot = time is null ? Math.Ceiling((span.To + 1) / 40) : Numbers.RoundUp((span.To - span.From) / MaxSlots);
         var (first, last) = (Math.Floor(span.From / _slot), Math.Ceiling(span.To / _slot));
-        last = Math.Max(last, _rows.SelectMany(row => row.Units).Select(unit => SlotOf(unit.At) + 1).DefaultIfEmpty().Max());
+        last = Math.Max(last, times.Select(at => SlotOf(at) + 1).DefaultIfEmpty().Max());
         _scale = Scale.Between(first * _slot, Math.Max(last, time is null ? 20 : 0) * _slot);
         _scale = time is null ? _scale : new Scale(time, [_scale.From, _scale.To], 0);
         var fullest = _rows.SelectMany(row => row.Units.CountBy(unit => SlotOf(unit.At)))

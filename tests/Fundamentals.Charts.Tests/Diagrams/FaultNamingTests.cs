@@ -40,6 +40,28 @@ public sealed partial class FaultNamingTests
     }
 
     [Fact]
+    public void Pause_ThatMakesSeveralResponsesLate_CountsThemOnceAndCallsNoneLost()
+    {
+        var sim = TwoReplicas();
+        sim.Faults.Pause("left");
+        sim.At(1.Seconds, sim.Faults.EndAll);
+        sim.AddClient("ann", after: 0.Seconds, async ann =>
+        {
+            for (var i = 0; i < 3; i++)
+                await Task.WhenAny(ann.Call("left", new Write("tea"), 100.Milliseconds));
+            return "gives up";
+        });
+        sim.RunUntilIdle();
+
+        var diagram = Lifelines.Of(sim);
+
+        var counted = Assert.Single(new SvgLayout(diagram).Texts, text => text.Value.Contains("(too late)"));
+        Assert.Single(counted.Value, '×');
+        Assert.DoesNotContain("×2", new SvgLayout(diagram).Prose);
+        Assert.DoesNotContain("is lost", diagram.AltText);
+    }
+
+    [Fact]
     public void Loss_ThatTheStoryQuotes_GetsNoSecondSentence()
     {
         var story = new Story("*").Then("left → right: * (lost)", "The copy is dropped.");

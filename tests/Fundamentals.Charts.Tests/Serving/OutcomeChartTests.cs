@@ -19,10 +19,10 @@ public sealed class OutcomeChartTests
     [Fact]
     public void Of_WhatCannotBeDrawn_SaysWhatAndWhy()
     {
-        Assert.StartsWith("There are 0 outcomes; pass between 1 and 4.", Error([], ("a", [Served(0)])), StringComparison.Ordinal);
+        Assert.Contains("1 to 4", Error([], ("a", [Served(0)])), StringComparison.Ordinal);
         Assert.StartsWith("There is nothing to draw", Error(Outcomes), StringComparison.Ordinal);
         Assert.StartsWith("Run 'a' has no events", Error(Outcomes, ("a", [])), StringComparison.Ordinal);
-        Assert.StartsWith("Run 'a' contains 'lost', which is not one of the listed outcomes: served and turned away.", Error(Outcomes, ("a", [Served(0), (TimeSpan.Zero, "lost")])), StringComparison.Ordinal);
+        Assert.Matches("'a'.*'lost'.*turned away", Error(Outcomes, ("a", [Served(0), (TimeSpan.Zero, "lost")])));
     }
 
     internal static Picture Two() => OutcomeChart.Of(

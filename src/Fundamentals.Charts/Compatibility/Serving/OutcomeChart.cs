@@ -22,7 +22,9 @@ public static class OutcomeChart
     /// <exception cref="ArgumentException">
     /// There aren't one to four outcomes, there are no runs, or a run is empty or has an unlisted outcome.
     /// </exception>
-    public static Picture Of(string title, string who, IReadOnlyList<string> outcomes, params IReadOnlyList<(string Name, IReadOnlyList<(TimeSpan At, string Outcome)> Happened)> runs)
+    public static Picture Of(
+        string title, string who, IReadOnlyList<string> outcomes,
+        params IReadOnlyList<(string Name, IReadOnlyList<(TimeSpan At, string Outcome)> Happened)> runs)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(title);
         ArgumentException.ThrowIfNullOrWhiteSpace(who);
@@ -34,19 +36,22 @@ public static class OutcomeChart
             .WithSubtitle($"The squares are {who}.");
     }
 
-    private static void Check(IReadOnlyList<string> outcomes, IReadOnlyList<(string Name, IReadOnlyList<(TimeSpan At, string Outcome)> Happened)> runs)
+    private static void Check(
+        IReadOnlyList<string> outcomes,
+        IReadOnlyList<(string Name, IReadOnlyList<(TimeSpan At, string Outcome)> Happened)> runs)
     {
         if (outcomes.Count is 0 || outcomes.Count > Colors.Length)
-            throw new ArgumentException($"There are {outcomes.Count} outcomes; pass between 1 and {Colors.Length}.", nameof(outcomes));
+            throw new ArgumentException($"Pass 1 to {Colors.Length} outcomes, not {outcomes.Count}.", nameof(outcomes));
         if (runs.Count == 0)
             throw new ArgumentException("There is nothing to draw; pass at least one run.", nameof(runs));
+        var listed = Numbers.List([.. outcomes]);
         foreach (var (name, happened) in runs)
         {
             ArgumentException.ThrowIfNullOrWhiteSpace(name, nameof(runs));
             if (happened.Count == 0)
                 throw new ArgumentException($"Run '{name}' has no events; remove it.", nameof(runs));
             if (happened.FirstOrDefault(one => !outcomes.Contains(one.Outcome)) is { Outcome: { } unknown })
-                throw new ArgumentException($"Run '{name}' contains '{unknown}', which is not one of the listed outcomes: {Numbers.List([.. outcomes])}.", nameof(runs));
+                throw new ArgumentException($"Run '{name}' has '{unknown}', but the outcomes are {listed}.", nameof(runs));
         }
     }
 }

@@ -45,7 +45,7 @@ internal static class Callouts
         // A failure's picture stops at the harm, when a delayed message may still be on its way.
         var hops = scene.Hops
             .Where(hop => hop.IsDecisive && (scene.Ends(hop) || (hop.Why is not null && scene.Options.EndsAt is not null)))
-            .GroupBy(hop => hop is { IsLost: true, Why: null, Incident: null }
+            .GroupBy(hop => hop is { IsLost: true, IsLate: false, Why: null, Incident: null }
                 ? $"{hop.Sent.Ticks} {hop.Message.From} {hop.Label}" : $"{hop.Flight.Sent.Id}")
             .Select(same => same.Skip(1).Any() ? ExplainLostBroadcast([.. same]) : Explain(same.First(), scene));
         var remarks = scene.Remarks.Where(remark => remark.Why is not null || remark.Change is not null)

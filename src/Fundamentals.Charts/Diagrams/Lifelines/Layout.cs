@@ -200,7 +200,8 @@ internal sealed class Layout
     // Identical messages that fan out together, or answer one client together, share one label.
     private void LabelHops(Func<Hop, bool> isDue)
     {
-        foreach (var same in _hops.Where(isDue).GroupBy(FanOf))
+        var labeled = _hops.Where(hop => IsBold(hop) || !_hops.Any(other => other.Coincides(hop) && IsBold(other)));
+        foreach (var same in labeled.Where(isDue).GroupBy(FanOf))
         {
             var (hop, isBold) = (same.First(), IsBold(same.First()));
             var isResponse = !_scene.Trace.Nodes.Contains(hop.Message.To);
@@ -209,7 +210,7 @@ internal sealed class Layout
                     || (hop.IsLost && other.IsLost && (hop.Message.From, hop.Label) == (other.Message.From, other.Label)))))
                 continue;
             var search = NewSearch(isBold ? Far : 0);
-            var count = isResponse ? same.Count() : 1;
+            var count = isResponse ? same.DistinctBy(one => (one.Message.From, one.Ended)).Count() : 1;
             foreach (var one in same)
                 SearchLabel(
                     search, one, TextOf(hop) + (count > 1 ? $" ×{count}" : ""), isBold ? Font.Value : Font.Small);

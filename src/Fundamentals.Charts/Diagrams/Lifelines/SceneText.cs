@@ -10,11 +10,15 @@ internal static class SceneText
     private const int MaxListedLabels = 8;
     private const string ChooseAPart = "Choose a shorter part with trace.Between(from, to).";
 
-    public static string HowToRead(Scene scene, Layout layout) => (
-        (scene.Lines.SelectMany(scene.Bars).SelectMany(layout.Rows.StripesOf).Any()
-            && !layout.Captions.Exists(caption => caption.Lines is [OutOfDate]) ? " Stripes mean out of date." : "")
-        + (scene.Hops.Exists(hop => hop.IsNoise) ? " Messages without news are left out." : "")
-        + (scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop)) ? " A line without a head is in flight." : "")).TrimStart();
+    public static string HowToRead(Scene scene, Layout layout)
+    {
+        var hasBareStripes = scene.Lines.SelectMany(scene.Bars).SelectMany(layout.Rows.StripesOf).Any()
+            && !layout.Captions.Exists(caption => caption.Lines is [OutOfDate]);
+        var hasHeadless = scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop));
+        return ((hasBareStripes ? " Stripes mean out of date." : "")
+            + (scene.Hops.Exists(hop => hop.IsNoise) ? " Messages without news are left out." : "")
+            + (hasHeadless ? " A line without a head is in flight." : "")).TrimStart();
+    }
 
     /// <summary>Tells what a search's picture would have marked before its start, because it may be the only fault.</summary>
     public static IEnumerable<string> Earlier(Scene scene) =>

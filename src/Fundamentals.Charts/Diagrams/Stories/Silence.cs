@@ -13,11 +13,8 @@ internal static class Silence
     /// <summary>Gives the last timeout of each client that is left without an answer, or else its last request.</summary>
     public static List<TraceEvent> Unanswered(Trace whole)
     {
-        return
-        [
-            .. CallsOf(whole).Select(calls => calls.LastOrDefault(EndsAWait, calls.Last()))
-                .Where(last => last.Kind is not TraceKind.Deliver),
-        ];
+        var lastEvents = CallsOf(whole).Select(calls => calls.LastOrDefault(EndsAWait, calls.Last()));
+        return [.. lastEvents.Where(last => last.Kind is not TraceKind.Deliver)];
 
         bool EndsAWait(TraceEvent happened) => happened.Kind is TraceKind.Deliver
             || (happened.Kind is TraceKind.Timeout && whole.After(happened).Cause == happened.Id);
@@ -29,8 +26,10 @@ internal static class Silence
 
     /// <summary>Says why each client got no answer, or returns null if they all got one.</summary>
     public static string? Note(Trace whole) => Unanswered(whole) is [_, ..] waits
-        ? string.Join(' ', waits.Take(MaxTold).Select(wait => $"{Words.Name(wait.Node)} gets no answer: {Why(wait, whole)}."))
-        : null;
+        ? string.Join(' ', waits.Take(MaxTold).Select(wait => Tell(wait, whole))) : null;
+
+    private static string Tell(TraceEvent wait, Trace whole) =>
+        $"{Words.Name(wait.Node)} gets no answer: {Why(wait, whole)}.";
 
     private static IEnumerable<IGrouping<string, TraceEvent>> CallsOf(Trace whole) => whole.Events
         .Where(happened => happened.Message?.Request > 0 && !whole.Nodes.Contains(happened.Node))
@@ -41,9 +40,11 @@ internal static class Silence
         var call = Flights.Of(whole).Where(flight => flight.Message.Request == wait.Message!.Request).ToList();
         var request = call.Find(flight => flight.Message.From == wait.Node && flight.Arrived) ?? call[0];
         var response = call.Find(flight => flight.Message.To == wait.Node);
-        var (server, end) = (Words.Name(request.Message.To), wait.Kind is TraceKind.Timeout ? wait.At : whole.Events[^1].At);
+        var server = Words.Name(request.Message.To);
+        var end = wait.Kind is TraceKind.Timeout ? wait.At : whole.Events[^1].At;
         var outage = FaultSpan.Of(whole.Events, request.Sent.At, end).Select(span => span.Fault)
-            .FirstOrDefault(fault => fault.Kind is FaultKind.Crash or FaultKind.Pause && fault.Nodes[0] == request.Message.To);
+            .Where(fault => fault.Kind is FaultKind.Crash or FaultKind.Pause)
+            .FirstOrDefault(fault => fault.Nodes[0] == request.Message.To);
         return (request.Dropped?.Reason, response?.Dropped?.Reason) switch
         {
             (DropReason.Down, _) => $"the call goes to {server}, which is down",
