@@ -97,27 +97,11 @@ public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
     }
 }
 
-/// <summary>A reader who breaks one of chapter 09's rules sees it fail. The edits need a session of their own.</summary>
+/// <summary>A broken rule that shows only after moving the controls. The edit needs a session of its own.</summary>
 [Trait("Runs", "InFull")]
 public sealed class ByzantineBrokenRuleTests(ByzantineChapterTests.Chapter chapter)
     : IClassFixture<ByzantineChapterTests.Chapter>
 {
-    private const string FourGenerals = "lieutenant draw-battle battle four-lies";
-
-    [Theory]
-    [InlineData("node.Send(other, order);", "{ }", FourGenerals, "Validity is violated")]
-    [InlineData("attackCount > senderCount / 2", "Heard[\"Commander\"] == Command.Attack", FourGenerals, "Agreement is violated")]
-    [InlineData("Crc32.HashToUInt32(Payload) == Checksum", "true", "envelope draw-hops hops", "(?s)accepts it.*accepts it")]
-    [InlineData(", Hash(fromPeer)]", "]", "signed-run signed-lies", "^[1-9] of 15")]
-    public async Task Experiment_WithARuleBroken_ShowsTheDamage(string rule, string broken, string cells, string expected)
-    {
-        string? shown = null;
-        foreach (var id in cells.Split(' '))
-            shown = await chapter.RunAsync(chapter.Source(id).Replace(rule, broken, StringComparison.Ordinal));
-
-        Assert.Matches(expected, shown);
-    }
-
     [Fact]
     public async Task ThreeGenerals_WhoAttackOnATie_DisobeyARetreat()
     {

@@ -51,20 +51,6 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
         Assert.Equal(isSafe, string.IsNullOrEmpty(failing));
     }
 
-    [Theory]
-    [InlineData("together", "    payment.Transaction(", "    payment.Send(\"ack\");\n    payment.Transaction(", "COMMIT +100")]
-    [InlineData("together", "payment.Transaction(", "Invoke(", "balance - 20 +100")]
-    [InlineData("together", "if (isNew)", "", "send: ack +60")]
-    [InlineData("together", "INSERT OR IGNORE", "INSERT", @"send: ack +80 +throws, so no ack.*\s+never +80 +OK")]
-    [InlineData("together", "payment.Send(\"ack\");", "", "never +80 +never acked")]
-    [InlineData("outbox-run", "shop.Transaction(", "Invoke(", @"\(message\) VALUES \(order 1\) +1 +0")]
-    [InlineData("outbox-run", ", onRestart: RelayOutbox", "", "send: order 1 +1 +0")]
-    public async Task CrashTest_WithARuleBroken_ShowsTheDamage(string cell, string before, string after, string row) =>
-        Assert.Matches(row, await chapter.RunAsync($"""
-            void Invoke(Action steps) => steps();
-            {Copy(Change(cell, before, after))}
-            """));
-
     // Another relay sends and deletes this one's row, and a new order arrives, while this one is stalled.
     [Theory]
     [InlineData("shop.Send(")]

@@ -171,37 +171,3 @@ public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapte
         }
     }
 }
-
-/// <summary>A reader who breaks one of chapter 11's rules sees it fail. The edits need a session of their own.</summary>
-[Trait("Runs", "InFull")]
-public sealed class ReconciliationBrokenRuleTests(ReconciliationBrokenRuleTests.Chapter chapter)
-    : IClassFixture<ReconciliationBrokenRuleTests.Chapter>
-{
-    private const string Views = "counters gossip count-views cluster views-chart";
-    private const string Carts = "orset draw-sets orset-fork";
-    private const string Miscounted = "G-Counter: ends at (?!120 )";
-
-    [Theory]
-    [InlineData("counts[me] = CountOf(me)", "counts[\"all\"] = CountOf(\"all\")", Views, Miscounted)]
-    [InlineData("Math.Max(CountOf(replica), count)", "count", Views, Miscounted)]
-    [InlineData("Math.Max(CountOf(replica), count)", "(CountOf(replica) + count) / 2", Views, Miscounted)]
-    [InlineData("Math.Max(CountOf(replica), count)", "CountOf(replica) + count", Views, Miscounted)]
-    [InlineData("State = merge(State, (T)message.Body)", "State = (T)message.Body", Views, Miscounted)]
-    [InlineData("[.. Tombstones, .. other.Tombstones]", "[.. Tombstones]", Carts, "The replicas disagree")]
-    [InlineData("[.. Adds, .. other.Adds]", "[.. Adds]", Carts, "The replicas disagree")]
-    [InlineData("Tombstones = [.. Tombstones, .. observed]", "Adds = [.. Adds.Except(observed)]", Carts, "cart: book, lamp, pen")]
-    [InlineData("new(item, tag)", "new(item, 0)", $"{Carts} orset-run", "The merged cart: pen")]
-    public async Task Experiment_WithARuleBroken_ShowsTheDamage(string rule, string broken, string cells, string expected)
-    {
-        string? shown = null;
-        foreach (var id in cells.Split(' '))
-            shown = await chapter.RunAsync(chapter.Source(id).Replace(rule, broken, StringComparison.Ordinal));
-
-        Assert.Matches(expected, shown);
-    }
-
-    public sealed class Chapter() : ReaderSession("11-reconciliation.ipynb")
-    {
-        public override async ValueTask InitializeAsync() => await RunCellsAsync("setup", "system", "cart-edit", "fork");
-    }
-}

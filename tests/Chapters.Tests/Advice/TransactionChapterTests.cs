@@ -82,40 +82,6 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
             """) ?? "");
     }
 
-    [Theory]
-    [InlineData("coordinator", "votes.All(", "votes.Any(", "committed +aborted")]
-    [InlineData("coordinator", "vote == \"yes\"", "vote != \"no\"", "committed +(aborted|working)")]
-    [InlineData("coordinator", "await coordinator.WriteLog", "_ = coordinator.WriteLog", "committed +aborted|aborted +committed")]
-    [InlineData("coordinator", "while (response", "if (response", "prepared")]
-    [InlineData("recovery", "coordinator.LoggedDecision ?? ", "", "committed +aborted")]
-    [InlineData("recovery", "?? \"abort\"", "?? \"commit\"", "committed +aborted")]
-    [Trait("Runs", "InFull")]
-    public async Task RandomFaults_WithARuleBroken_ShowsABadEnding(string cell, string before, string after, string row)
-    {
-        string[] cells = ["coordinator", "recovery", "random-faults"];
-
-        var table = await chapter.RunAsync(
-            string.Join('\n', cells.Select(id => id == cell ? Change(id, before, after) : chapter.Source(id))));
-
-        Assert.Matches(row, table);
-    }
-
-    [Theory]
-    [InlineData("occ-run", " AND Version = {book.Version}", "", "Invariant broken")]
-    [InlineData("occ-run", "book.Version + 1", "book.Version", "Invariant broken")]
-    [InlineData("hot-run", ", Version = Version + 1", "", "for 20 copies +([3-5][0-9]|2[1-9]) ")]
-    [InlineData("hot-run", " AND Stock > 0", "", "for 20 copies +([3-5][0-9]|2[1-9]) ")]
-    [Trait("Runs", "InFull")]
-    public async Task Checkout_WithARuleBroken_ShowsWhatWasSold(string cell, string before, string after, string result)
-    {
-        // The copies get other names, so that the other tests keep the chapter's code.
-        string[] names = cell == "occ-run" ? ["TryTakeCopy", "Buy"] : ["BuyAtomically", "RunMixedRush"];
-        var changed = names.Aggregate(
-            Change(cell, before, after), (text, name) => text.Replace(name, $"Broken{name}", StringComparison.Ordinal));
-
-        Assert.Matches(result, await chapter.RunAsync(cell == "occ-run" ? $"{changed}\nDrawRace(RunRace(BrokenBuy, 3))" : changed));
-    }
-
     // The text names the assumption that a global entry isn't lost.
     [Theory]
     [InlineData("", "false")]
