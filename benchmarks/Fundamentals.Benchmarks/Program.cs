@@ -100,6 +100,9 @@ switch (args)
     case ["outcome-map", var chromium, var book, var release]:
         await ControlCosts.PrintMapAsync(chromium, new Uri(book), new Uri(release));
         return;
+    case ["charts", var chromium, var book, var baseline]:
+        await ControlCosts.PrintChartsAsync(chromium, new Uri(book), new Uri(baseline));
+        return;
     case ["controls-memory", var chromium, var book]:
         await ControlCosts.PrintMemoryAsync(chromium, new Uri(book));
         return;

@@ -52,6 +52,9 @@ internal static class ControlCosts
         ("12-messages", "twice", "twice"),
     ];
 
+    private static readonly (string Chapter, string Cell)[] Charts =
+        [("10-partitioning", "salting-control"), ("11-reconciliation", "views-chart"), ("15-caches", "limited-chart")];
+
     /// <summary>Measures the book and prints a table.</summary>
     /// <param name="chromium">The browser's executable.</param>
     /// <param name="book">The address at which <c>serve</c> is running.</param>
@@ -88,6 +91,30 @@ internal static class ControlCosts
         Console.WriteLine($"Median warm move: {after:F0} ms. Release: {before:F0} ms. Ratio: {after / before:F2}");
         var tryAllMs = await InTheBookAsync(browser, book, chapter, cell, TryFiveReplicasAsync);
         Console.WriteLine($"Try all, 5 by 5: {tryAllMs / 1000:F2} s, or {tryAllMs / before:F0} of the release's moves");
+    }
+
+    /// <summary>Prints a Plotly control's first chart in a new page and its warm move, in two books.</summary>
+    /// <param name="chromium">The browser's executable.</param>
+    /// <param name="book">The address at which <c>serve</c> is running.</param>
+    /// <param name="baseline">The same for the checkout to compare with.</param>
+    public static async Task PrintChartsAsync(string chromium, Uri book, Uri baseline)
+    {
+        using var playwright = await Playwright.CreateAsync();
+        await using var browser = await LaunchAsync(playwright, chromium);
+        Console.WriteLine("| chapter | first chart, s | ratio | warm move, ms | ratio |\n|---|--:|--:|--:|--:|");
+        foreach (var (chapter, cell) in Charts)
+        {
+            Console.WriteLine(await InTheBookAsync(browser, baseline, chapter, cell, async old =>
+            {
+                var firstBefore = await ExerciseCosts.RunAsync(old);
+                return await InTheBookAsync(browser, book, chapter, cell, async current =>
+                {
+                    var first = await ExerciseCosts.RunAsync(current);
+                    var (moveBefore, move) = await MoveInTurnAsync(old, current, rounds: 4);
+                    return $"| {chapter[..2]} | {first:F1} | {first / firstBefore:F2} | {move:F0} | {move / moveBefore:F2} |";
+                });
+            }));
+        }
     }
 
     /// <summary>Prints the page's memory after 100 and 1,000 moves, each time after a garbage collection.</summary>
@@ -142,10 +169,10 @@ internal static class ControlCosts
         playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--disable-gpu"] });
 
     // Taking turns exposes both pages to the same load on the machine. The first round starts their engines.
-    private static async Task<(double, double)> MoveInTurnAsync(ILocator first, ILocator second)
+    private static async Task<(double, double)> MoveInTurnAsync(ILocator first, ILocator second, int rounds = 12)
     {
         List<double> firstTimes = [], secondTimes = [];
-        for (var round = 0; round < 12; round++)
+        for (var round = 0; round < rounds; round++)
         {
             firstTimes.AddRange(await MoveAsync(first.Locator("control-panel"), 6));
             secondTimes.AddRange(await MoveAsync(second.Locator("control-panel"), 6));
