@@ -104,16 +104,13 @@ internal static class ControlCosts
         Console.WriteLine("| chapter | first chart, s | ratio | warm move, ms | ratio |\n|---|--:|--:|--:|--:|");
         foreach (var (chapter, cell) in Charts)
         {
-            Console.WriteLine(await InTheBookAsync(browser, baseline, chapter, cell, async old =>
-            {
-                var firstBefore = await ExerciseCosts.RunAsync(old);
-                return await InTheBookAsync(browser, book, chapter, cell, async current =>
-                {
-                    var first = await ExerciseCosts.RunAsync(current);
-                    var (moveBefore, move) = await MoveInTurnAsync(old, current, rounds: 4);
-                    return $"| {chapter[..2]} | {first:F1} | {first / firstBefore:F2} | {move:F0} | {move / moveBefore:F2} |";
-                });
-            }));
+            List<double> firsts = [];
+            foreach (var address in new[] { baseline, book, book, baseline })
+                firsts.Add(await InTheBookAsync(browser, address, chapter, cell, ExerciseCosts.RunAsync));
+            var (before, after) = await InTheBookAsync(browser, baseline, chapter, cell, old =>
+                InTheBookAsync(browser, book, chapter, cell, current => MoveInTurnAsync(old, current, rounds: 4)));
+            var (firstBefore, first) = (Math.Min(firsts[0], firsts[3]), Math.Min(firsts[1], firsts[2]));
+            Console.WriteLine($"| {chapter[..2]} | {first:F1} | {first / firstBefore:F2} | {after:F0} | {after / before:F2} |");
         }
     }
 
