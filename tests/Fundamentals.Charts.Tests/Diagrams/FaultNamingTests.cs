@@ -83,6 +83,14 @@ public sealed partial class FaultNamingTests
     }
 
     [Fact]
+    public void Restart_ThatEmptiesANode_IsNotToldAsARemoval()
+    {
+        var sim = Run(sim => sim.At(100.Milliseconds, () => sim.Faults.Restart("right", loseMemory: true)));
+
+        Assert.Contains("right restarts empty", new SvgLayout(Lifelines.Of(sim)).Prose);
+    }
+
+    [Fact]
     public void Duplicate_HasAnArrowOfItsOwn()
     {
         var svg = new SvgLayout(Lifelines.Of(Run(sim => Inject(sim, "duplicate"))));

@@ -87,6 +87,27 @@ public sealed partial class FreshnessTests
         Assert.NotEqual(0, stripes);
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Stripes_AfterALateCopyOverwritesANewerValue_MarkTheOldValue(bool isDuplicate)
+    {
+        var sim = TwoReplicas();
+        sim.Faults.Begin(isDuplicate
+            ? Fault.DuplicateMessage("left", "right", 50.Milliseconds)
+            : Fault.DelayMessage("left", "right", 50.Milliseconds));
+        sim.AddClient("ann", async ann =>
+        {
+            await ann.Call("left", new Write("tea"));
+            await ann.Call("left", new Write("coffee"));
+            await ann.Delay(50.Milliseconds);
+            await ann.Call("right", new Read());
+        });
+        sim.RunUntilIdle();
+
+        Assert.Matches(@"right holds: .*coffee from \d+ ms; tea from \d+ ms \(out of date", Lifelines.Of(sim).AltText);
+    }
+
     [Fact]
     public void Claims_AboutTwoKeysOnTheirOwnersWithoutFaults_AreNone()
     {

@@ -235,7 +235,8 @@ internal static class Callouts
         return new Callout(subject, at, priority, $"{actor} {action} and {text}")
         {
             Actor = isLost ? null : actor,
-            Brief = $"{actor} {text}",
+            Brief = subject is Remark { IsRestart: true } && after.Text is null
+                ? $"{actor} restarts empty." : $"{actor} {text}",
         };
     }
 

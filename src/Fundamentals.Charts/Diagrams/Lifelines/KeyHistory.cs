@@ -114,12 +114,13 @@ internal sealed class KeyHistory
             return cause is null;
         if (!_held.TryGetValue(message.From, out var sender))
             return age.ReplacedBy != _classes[change.Node] || (Key is not null && isForward);
-        return isForward || sender.Value == change.Value || (age.Holders.Contains(message.From) && IsResent(delivery));
+        var sent = CauseOf(delivery);
+        var wasOvertaken = CopiesAt(sent.At, [message.From]) is [var then] && then.Value == change.Value;
+        var isResent = age.Holders.Contains(message.From) && CauseOf(sent).Kind is TraceKind.Timer;
+        return isForward || sender.Value == change.Value || wasOvertaken || isResent;
     }
 
-    private bool IsResent(TraceEvent delivery) => delivery.Cause > 0
-        && _trace.Events[(int)delivery.Cause - 1].Cause is > 0 and var handled
-        && _trace.Events[(int)handled - 1].Kind == TraceKind.Timer;
+    private TraceEvent CauseOf(TraceEvent effect) => effect.Cause > 0 ? _trace.Events[(int)effect.Cause - 1] : effect;
 
     private Age AgeOf(string value)
     {
