@@ -4,6 +4,7 @@ using Fundamentals.Notebooks.Session;
 namespace Fundamentals.Notebooks.Tests.Language;
 
 /// <summary>In the code of these tests, § marks the caret.</summary>
+[Trait("Runs", "InCi")]
 public sealed class CellEditorTests
 {
     private const string Shop = """

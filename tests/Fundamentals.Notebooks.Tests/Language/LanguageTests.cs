@@ -3,6 +3,7 @@ using Fundamentals.Notebooks.Tests.Session;
 
 namespace Fundamentals.Notebooks.Tests.Language;
 
+[Trait("Runs", "InCi")]
 public sealed class LanguageTests : IDisposable
 {
     private readonly SessionUnderTest _session = new();

@@ -6,6 +6,7 @@ using Microsoft.CodeAnalysis.CSharp;
 
 namespace Fundamentals.Notebooks.Tests.Session;
 
+[Trait("Runs", "InCi")]
 public sealed class LibraryAnalyzersTests : IDisposable
 {
     private const string Reference = "#r \"Tea.dll\"";

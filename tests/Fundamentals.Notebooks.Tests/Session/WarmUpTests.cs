@@ -1,5 +1,6 @@
 namespace Fundamentals.Notebooks.Tests.Session;
 
+[Trait("Runs", "InCi")]
 public sealed class WarmUpTests : IDisposable
 {
     private readonly SessionUnderTest _session = new();
