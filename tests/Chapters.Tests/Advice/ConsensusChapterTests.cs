@@ -172,7 +172,8 @@ public sealed class ConsensusChapterTests(ConsensusChapterTests.Chapter chapter)
             """));
 
     [Fact]
-    public async Task Logs_OfFiveServers_GiveTheirOwnMajority() => Assert.Contains("1 of 5 copies, and a majority is 3",
+    public async Task Logs_OfFiveServers_GiveTheirOwnMajority() => Assert.Contains(
+        "1 of 5 confirmed copies, but a majority is 3",
         await chapter.RunAsync("""
             var five = new Simulation(seed: 1, latency: 10.Milliseconds, timeout: 400.Milliseconds);
             cities = [.. cities, "Lima", "Cairo"];

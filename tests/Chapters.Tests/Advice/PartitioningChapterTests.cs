@@ -122,6 +122,7 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
     [InlineData("""start.Remove("oak").Add("oak", weight: 0.5)""", " 0 move for nothing")]
     [InlineData("""start.Remove("cedar")""", @"which come from cedar\..* 0 move for nothing")]
     [InlineData("""start.Add("fir")""", "fir joins.* 0 move for nothing")]
+    [InlineData("""start.Remove("cedar").Add("fir")""", @"old one's place.* for nothing: ash 0, birch 0, cedar 0, oak 0")]
     [InlineData("start", "0% of the keys move.*10,000 stay")]
     [InlineData("ConsistentHashRing.Of(nodes, new() { Hash = KeyHash.XxHash3(1) })", @" 0 must move.*[67],\d{3} move for nothing")]
     public async Task DrawMoves_BlamesOnlyMovesThatNoNewShareNeeds(string after, string expected) => Assert.Matches(
@@ -137,8 +138,9 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "modulo-by-hand", "draw-moves", "ring-by-hand", "vnodes", "draw-shares", "measure-load",
-                "salting", "target-run", "month-of-orders", "make-orders", "rendezvous-scores", "jump-moves", "shard-server");
+                "setup", "modulo-by-hand", "cart-keys", "draw-moves", "ring-by-hand", "vnodes", "draw-shares",
+                "measure-load", "salting", "target-run", "month-of-orders", "make-orders", "rendezvous-scores",
+                "jump-moves", "shard-server");
             await RunAsync(string.Join('\n', UnstagedFaults.Cell, UnstagedRuns));
         }
     }
