@@ -166,6 +166,8 @@ public sealed class CircuitBreakerTests
         var thread = Environment.CurrentManagedThreadId;
         Assert.Throws<LeftSimulationException>(simulation.Run);
 
+        // Awaiting first would return this thread to the pool, where it could run the callback itself.
+        Assert.True(SpinWait.SpinUntil(() => called.Task.IsCompleted, Patience.Limit));
         Assert.NotEqual(thread, await called.Task);
     }
 
