@@ -18,6 +18,9 @@ internal sealed record BrokenRule(string Find, string Replace, string Experiment
     // The cases of a chapter all look at the same cells.
     private static readonly ConcurrentDictionary<string, CellAnalysis> Analyses = new(StringComparer.Ordinal);
 
+    /// <summary>Gets the settings of the experiment's controls, by label, if the damage doesn't show at their start.</summary>
+    public Dictionary<string, string> Controls { get; init; } = [];
+
     public static IReadOnlyList<BrokenRule> Of(Cell cell) => cell.Metadata["breaks"].Deserialize<BrokenRule[]>(Strict) ?? [];
 
     /// <summary>Lists the experiment and the earlier cells that it needs, in the notebook's order.</summary>

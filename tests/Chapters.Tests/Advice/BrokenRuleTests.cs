@@ -22,6 +22,7 @@ public sealed class BrokenRuleTests
             Assert.True(cell.Source.Contains(rule.Find, StringComparison.Ordinal),
                 $"Cell '{cell.Id}' no longer has “{rule.Find}”. Update its \"breaks\" metadata.");
             Assert.True(cells.Contains(cell), $"The experiment '{rule.Experiment}' no longer uses cell '{cell.Id}'.");
+            Assert.All(rule.Controls.Keys, label => Assert.Contains($"\"{label}\"", cells[^1].Source));
             Assert.DoesNotMatch(rule.Shows, cells[^1].Bundles().LastOrDefault()?.Text ?? "");
         });
     }
@@ -47,6 +48,8 @@ public sealed class BrokenRuleTests
                     cell == edited ? cell.Source.Replace(rule.Find, rule.Replace, StringComparison.Ordinal) : cell.Source);
             }
 
+            if (rule.Controls.Count > 0)
+                output = (await session.MoveAsync([.. rule.Controls.Select(control => (control.Key, control.Value))])).Text;
             Assert.True(Regex.IsMatch(output ?? "", rule.Shows, RegexOptions.None, Patience.Limit),
                 $"With “{rule.Find}” replaced in '{edited.Id}', '{rule.Experiment}' doesn't show “{rule.Shows}”:\n{output}");
         });

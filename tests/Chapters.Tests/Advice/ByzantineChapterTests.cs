@@ -96,21 +96,3 @@ public sealed class ByzantineChapterTests(ByzantineChapterTests.Chapter chapter)
         }
     }
 }
-
-/// <summary>A broken rule that shows only after moving the controls. The edit needs a session of its own.</summary>
-[Trait("Runs", "InFull")]
-public sealed class ByzantineBrokenRuleTests(ByzantineChapterTests.Chapter chapter)
-    : IClassFixture<ByzantineChapterTests.Chapter>
-{
-    [Fact]
-    public async Task ThreeGenerals_WhoAttackOnATie_DisobeyARetreat()
-    {
-        await chapter.RunAsync(chapter.Source("lieutenant").Replace("> senderCount", ">= senderCount", StringComparison.Ordinal));
-        await chapter.RunCellsAsync("draw-battle", "battle", "four-lies");
-
-        var shown = await chapter.MoveAsync(
-            ("Tom is there", "off"), ("Traitor tells Bob", "attack"), ("A loyal commander orders", "retreat"));
-
-        Assert.Contains("Validity is violated", shown.Text);
-    }
-}

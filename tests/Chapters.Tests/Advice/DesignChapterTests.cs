@@ -109,16 +109,6 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
 
     [Fact]
     [Trait("Runs", "InFull")]
-    public async Task WorstMoment_OfAFeedThatIsAlreadyOverloaded_DoesNotBlameThePartition()
-    {
-        await chapter.RunCellsAsync("standard");
-
-        Assert.StartsWith("Before Partition: ", await chapter.RunAsync(
-            chapter.Source("partition").Replace("ShopService.Stock", "ShopService.Feed", StringComparison.Ordinal)));
-    }
-
-    [Fact]
-    [Trait("Runs", "InFull")]
     public async Task Stock_WhenARegionIsLost_IsSafeOnlyWithRaft()
     {
         await chapter.RunCellsAsync("standard", "replicate");

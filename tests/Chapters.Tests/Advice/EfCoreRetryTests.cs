@@ -1,7 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>What chapter 16 and lab 9 say about <c>EnableRetryOnFailure</c> holds on PostgreSQL.</summary>
-[Trait("Runs", "InFull")]
+[Trait("Runs", "InCi")]
 public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<PostgresServerSession>
 {
     // A proxy in front of the test's own server, which closes the connection instead of passing on one response.
@@ -119,6 +119,7 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
     private static string RetryLoop => ReaderSession.ListingOf("16-transactions.ipynb", "occ-text");
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Retry_KeepsTheChangeTracker_Oversells() =>
         Assert.Equal("Sold: 20. In stock: 1.", await SellAsync(lab.Source("ef-trap")));
 
@@ -128,10 +129,12 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
         await SellAsync(lab.Source("ef-trap").Replace("customers: 20", "customers: 2", StringComparison.Ordinal)));
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Retry_ClearsTheChangeTracker_SellsTheStock() =>
         Assert.Equal("Sold: 3. In stock: 0.", await SellAsync(lab.Source("ef-fix")));
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Retry_ClearsTheChangeTrackerAndRivalsRunAtOnce_SellsTheStock()
     {
         var result = await SellAsync(lab.Source("ef-fix"), """
@@ -149,6 +152,7 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task Retry_CreatesANewContext_SellsTheStock()
     {
         var result = await SellAsync("""
@@ -163,6 +167,7 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task TrySellCopy_AnyResponseIsLost_TakesOneCopy() => Assert.Equal(
         "sold, 1 taken / sold, 1 taken / sold, 1 taken",
         await LoseResponsesAsync(RetryLoop, """
@@ -183,6 +188,7 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
     [Theory]
     [InlineData(2)]
     [InlineData(40)]
+    [Trait("Runs", "InFull")]
     public async Task BothWaysToSell_AtLowAndHighTraffic_KeepTheBooks(int customers) => Assert.Equal(
         $"token: balanced; atomic: {customers} sold, 0 left",
         await LoseResponsesAsync(RetryLoop.Replace("int BookId);", ShopOrder, StringComparison.Ordinal), $$"""
@@ -237,6 +243,7 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
             """));
 
     [Fact]
+    [Trait("Runs", "InFull")]
     public async Task RowLocks_BasketsInBothOrders_SellTheStockAndDeadlockOnlyIfUnsorted() => Assert.Equal(
         "2 locked / 3 sold, 0 left / 40P01, committed / committed, committed",
         await LoseResponsesAsync(RetryLoop, $$""""

@@ -30,7 +30,6 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     [InlineData("throw;", "throw;", true)]
     [InlineData("throw;", "{ Ack(app, message); return; }", false)]
     [InlineData("await app.Call(\"dead", "_ = app.Call(\"dead", false)]
-    [Trait("Runs", "InFull")]
     public async Task PayOrDeadLetter_UnderUnstagedFaults_AcksOnlyWhatIsStored(string before, string after, bool isSafe)
     {
         var source = Change("cashier", before, after);
@@ -99,16 +98,6 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
             return handled.Count != 20;
         })
         """) ?? "");
-
-    [Fact]
-    [Trait("Runs", "InFull")]
-    public async Task ConsumerGroup_CommitsBeforeTheWork_ResumesPastAnUnhandledEvent()
-    {
-        var group = Change("group", "            foreach (", "Committed[partition] = offset + batch.Count; foreach (");
-        var cells = string.Join('\n', group, "var orderLog = PublishEvents(e => e.OrderId);", chapter.Source("log-crash"));
-
-        Assert.Contains("resumes at offset 4", await chapter.RunAsync(Copy(cells)));
-    }
 
     // The shop crashes at each step, and for each of those, so does the consumer.
     [Fact]
@@ -234,7 +223,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
 
     // A changed cell gets other names, so that the other tests keep the chapter's code.
     private static string Copy(string source) =>
-        new[] { "DebitInTransaction", "RelayOutbox", "SaveWithOutbox", "ConsumerGroup" }
+        new[] { "DebitInTransaction", "RelayOutbox", "SaveWithOutbox" }
             .Aggregate(source, (text, name) => text.Replace(name, $"{name}Copy", StringComparison.Ordinal));
 
     private string Change(string cell, string before, string after)

@@ -1,7 +1,7 @@
 namespace Chapters.Tests.Advice;
 
 /// <summary>The chapters' locks and versions work on PostgreSQL when other tables refer to the row.</summary>
-[Trait("Runs", "InFull")]
+[Trait("Runs", "InCi")]
 public sealed class RelatedTablesTests(PostgresServerSession lab) : IClassFixture<PostgresServerSession>
 {
     private const string Counter = "[ConcurrencyCheck] public int", Xmin = "[Timestamp] public uint";
@@ -45,6 +45,7 @@ public sealed class RelatedTablesTests(PostgresServerSession lab) : IClassFixtur
     [InlineData(Xmin, "book.Stock--;", "DbUpdateConcurrencyException")]
     [InlineData(Xmin, "book.Orders.Add(new());", "ok")]
     [InlineData("[Timestamp] public byte[]?", "book.Stock--;", "ok")]
+    [Trait("Runs", "InFull")]
     public async Task EditForm_SavedAfterAnother_ConflictsOnlyIfTheRowsVersionChanges(
         string token, string edit, string second) => Assert.Equal($"ok, {second}", await RunAsync(token, $$"""
         var formVersion = shop.Books.Single().Version;
@@ -64,6 +65,7 @@ public sealed class RelatedTablesTests(PostgresServerSession lab) : IClassFixtur
     [InlineData("00-start-here.ipynb", "at-work", "carts", 1)]
     [InlineData("05-clocks.ipynb", "at-work", "products", 1)]
     [InlineData("06-replication.ipynb", "fencing-why", "orders", 10)]
+    [Trait("Runs", "InFull")]
     public async Task ConditionalUpdate_AfterRelatedInserts_AppliesWithoutADeadlock(
         string notebook, string cell, string table, int applied) => Assert.Equal($"{applied}", await RunAsync(Counter, $$"""
         await shop.Database.ExecuteSqlRawAsync(@"
@@ -90,6 +92,7 @@ public sealed class RelatedTablesTests(PostgresServerSession lab) : IClassFixtur
     [InlineData(Counter, "book.Version++;", "ok DbUpdateConcurrencyException")]
     [InlineData(Counter, "", "ok ok")]
     [InlineData(Xmin, "", "ok DbUpdateConcurrencyException")]
+    [Trait("Runs", "InFull")]
     public async Task EditForm_SavedTwice_ConflictsOnlyIfTheVersionIsIncremented(
         string token, string increment, string expected) => Assert.Equal(expected, await RunAsync(token, $$"""
         var formVersion = shop.Books.Single().Version;

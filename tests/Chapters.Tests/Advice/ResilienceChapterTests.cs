@@ -202,7 +202,6 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
     [Theory]
     [InlineData(false)]
     [InlineData(true)]
-    [Trait("Runs", "InFull")]
     public async Task CallWithBudget_RealConnectionBreaksDuringTheBody_Retries(bool isReset)
     {
         using var server = new UnfinishedResponseServer();
