@@ -21,6 +21,12 @@ export function linkStagesToNode(data: WorkData, notebook: Notebook, editors: Ed
   }
   node.root.classList.add("node");
   node.runButton.after(checks);
+  for (const change of ["focusin", "focusout"]) {
+    node.root.addEventListener(change, ({ type, target }) => {
+      const isEditing = type === "focusin" && (target as Element).closest(".cm-editor") !== null;
+      document.documentElement.classList.toggle("editing-node", isEditing);
+    });
+  }
   // Captured, so that it comes before the listener that discards the code.
   node.tools.addEventListener("click", (event) => {
     if (event.target === node.undoButton && !confirm(CONFIRM_UNDO)) event.stopPropagation();

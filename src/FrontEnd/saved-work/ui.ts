@@ -61,9 +61,16 @@ export function addTopPanel(name: string): HTMLElement {
 
 /** Adds a hidden notice that stays at the bottom of the window. */
 export function addNotice(name: string): HTMLElement {
-  const tray = document.querySelector(".work-notices")
-    ?? required(document, "main").appendChild(element("div", { className: "work-notices" }));
+  const tray = document.querySelector(".work-notices") ?? addTray();
   return tray.appendChild(element("div", { className: `work-panel ${name}`, role: "alert", hidden: true }));
+}
+
+function addTray(): HTMLElement {
+  const tray = required(document, "main").appendChild(element("div", { className: "work-notices" }));
+  new MutationObserver(() => {
+    document.documentElement.classList.toggle("has-notice", tray.querySelector(":scope > :not([hidden])") !== null);
+  }).observe(tray, { subtree: true, childList: true, attributeFilter: ["hidden"] });
+  return tray;
 }
 
 export function saveFile(name: string, type: string, content: string): void {

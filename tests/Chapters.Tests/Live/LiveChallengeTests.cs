@@ -109,6 +109,7 @@ public sealed class LiveChallengeTests(LiveEngine engine)
         var editor = open.Cell(Node.Id!).Locator(".cm-content");
         await Expect(editor).ToBeFocusedAsync();
         await Expect(editor).ToBeInViewportAsync();
+        await Expect(open.Page.Locator("html")).Not.ToHaveCSSAsync("scroll-padding-bottom", "auto");
         await open.Page.Keyboard.PressAsync("Control+A");
         await open.Page.Keyboard.InsertTextAsync(code);
         await Expect(open.Code(Node.Id!)).ToHaveTextAsync(code);

@@ -195,6 +195,7 @@ public sealed class SavedWorkTests(FrozenLiveBook book, LiveBook current)
         await open.EditCellAsync("messages", "int unsaved;");
 
         await Expect(open.Page.Locator(".storage-warning")).ToContainTextAsync("This browser's storage is full.");
+        await Expect(open.Page.Locator("html")).Not.ToHaveCSSAsync("scroll-padding-bottom", "auto");
         var export = await open.DownloadAsync("Export all work");
         // Leave while storage is still full, or the page may save the edit as soon as it's cleared.
         await open.ReopenAsync();
