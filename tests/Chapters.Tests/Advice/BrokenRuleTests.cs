@@ -22,8 +22,9 @@ public sealed class BrokenRuleTests
             Assert.True(cell.Source.Contains(rule.Find, StringComparison.Ordinal),
                 $"Cell '{cell.Id}' no longer has “{rule.Find}”. Update its \"breaks\" metadata.");
             Assert.True(cells.Contains(cell), $"The experiment '{rule.Experiment}' no longer uses cell '{cell.Id}'.");
-            Assert.All(rule.Controls.Keys, label => Assert.Contains($"\"{label}\"", cells[^1].Source));
-            Assert.DoesNotMatch(rule.Shows, cells[^1].Bundles().LastOrDefault()?.Text ?? "");
+            var committed = cells[^1].Bundles().LastOrDefault()?.Text ?? "";
+            Assert.All(rule.Controls.Keys, label => Assert.Contains($"{label} = ", committed));
+            Assert.DoesNotMatch(rule.Shows, committed);
         });
     }
 
