@@ -64,7 +64,7 @@ public static class CausalityDiagram
 
         var (past, future) = (Hue.OfVersion(3), Hue.OfVersion(4));
         var drawing = new Layout(events, title,
-            "Lines and arrows lead from its past to the black event, and from there to its future.");
+            "Lines and arrows lead from its past to the filled event, and from there to its future.");
         drawing.Shade(IsPast, selected, past, isPast: true);
         drawing.Shade(IsFuture, selected, future, isPast: false);
         return drawing.Finish(
