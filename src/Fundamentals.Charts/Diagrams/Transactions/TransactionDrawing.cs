@@ -128,7 +128,9 @@ internal sealed class TransactionDrawing(TransactionRun run)
     private void DrawEnd(Canvas canvas, StoreStep step, Box cell)
     {
         var (commits, y) = (step.Kind == StatementKind.Commit, cell.Middle().Y);
-        var ink = commits ? HueOf(step.Transaction).Line : Hue.Fault.Line;
+
+        // An abort prevents harm, so it isn't red.
+        var ink = commits ? HueOf(step.Transaction).Line : Ink.Quiet;
         canvas.Rectangle(cell, ink, radius: 11);
         var written = run.VersionsOf(step.Transaction, StatementKind.Write).Select(version => version.Key);
         if (commits && run.Keys.FindIndex(written.Contains) is >= 0 and var column)

@@ -23,6 +23,7 @@ public sealed class TransactionTimelineTests
         string[] abort = ["No anomaly", "commit fails", "Ann has set cash to -30 since it began, and Bob read"];
         Assert.Equal(isSkewed ? skew : abort, skew.Concat(abort).Where(svg.Prose.Contains));
         Assert.Equal(isSkewed ? 2 : 1, svg.Texts.Count(text => text.Value == "-30"));
+        Assert.Equal(isSkewed, diagram.Svg.Contains($"fill=\"{Palette.Harm}\"", StringComparison.Ordinal));
         Assert.Equal(1, svg.StripedCount);
         Assert.Equal(svg["commit"].Top, svg["-30"].Top);
         Assert.True(svg["write cash = -30"].Right < svg["read cash → 50"].Left);
