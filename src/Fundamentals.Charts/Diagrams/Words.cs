@@ -93,9 +93,10 @@ internal static class Words
     };
 
     /// <summary>Labels a fault, and names its ends if it cuts only some links or only one direction.</summary>
-    public static string BarrierLabel(Fault fault, bool isPartial)
+    /// <remarks>A side that has any of the <paramref name="shown"/> nodes lists only those.</remarks>
+    public static string BarrierLabel(Fault fault, bool isPartial, IReadOnlyList<string>? shown = null)
     {
-        var (one, other) = (Text(string.Join(", ", fault.Nodes)), Text(string.Join(", ", fault.Others)));
+        var (one, other) = (Side(fault.Nodes), Side(fault.Others));
         return fault.Kind switch
         {
             FaultKind.PartitionOneWay => $"drops {one} → {other}",
@@ -103,6 +104,9 @@ internal static class Words
             FaultKind.Hold => $"held between {one} and {other}",
             _ => $"{one} cut off from {(other is "" ? "other nodes" : other)}",
         };
+
+        string Side(IReadOnlyList<string> names) =>
+            Text(string.Join(", ", shown is not null && names.Any(shown.Contains) ? names.Intersect(shown) : names));
     }
 
     public static string Sentence(Fault fault)

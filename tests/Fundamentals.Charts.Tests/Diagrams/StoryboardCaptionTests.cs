@@ -35,6 +35,23 @@ public sealed class StoryboardCaptionTests
         Assert.Contains("destroyed", new SvgLayout(diagram).Prose);
     }
 
+    [Theory]
+    [InlineData("app", "a, app cut off from b")]
+    [InlineData("the application server in the Frankfurt data center", "a cut off from b")]
+    public void WithCaptions_APartitionedClientWithoutARow_NamesItOnlyIfItFits(string client, string label)
+    {
+        var sim = new Simulation(seed: 1);
+        sim.RecordState();
+        sim.AddNodes(["a", "b", "c"], peers => new RaftReplica(peers));
+        sim.AddClient(client, _ => Task.CompletedTask);
+        sim.Faults.Partition(["a", client], ["b"]);
+        sim.RunFor(1.Seconds);
+
+        var svg = new SvgLayout(Storyboard.WithCaptions(sim.Trace, "Logs", [Late]));
+
+        Assert.Contains(label, svg.Texts.Select(text => text.Value));
+    }
+
     [Fact]
     public void WithCaptions_NoMomentsOrOutOfOrder_Throws()
     {

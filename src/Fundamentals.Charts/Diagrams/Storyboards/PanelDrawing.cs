@@ -108,8 +108,10 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
         foreach (var y in RowsOf(fault).Select(row => box.Top + RowTop(row) + 13))
             canvas.Line(new(x, y), new(x, left.Y), Hue.Fault.Line, 2);
         canvas.Cross(left with { X = x }, 4, Hue.Fault.Line, 2.5);
-        var label = Font.Value.Fit(Words.BarrierLabel(fault, isPartial: true), width - (2 * Inset) - 4);
-        canvas.Text(left with { X = left.X + 4 }, label, Font.Value, Hue.Fault.Line);
+        var (label, room) = (Words.BarrierLabel(fault, isPartial: true), width - (2 * Inset) - 4);
+        if (Font.Value.Fit(label, room).Contains('…', StringComparison.Ordinal))
+            label = Words.BarrierLabel(fault, isPartial: true, shown: _names);
+        canvas.Text(left with { X = left.X + 4 }, Font.Value.Fit(label, room), Font.Value, Hue.Fault.Line);
     }
 
     private void DrawName(Spot corner, string name, NodeState state, Panel panel)
