@@ -97,7 +97,12 @@ public sealed class WorkspaceFeatureTests
         progress.MarkSolved(Chapter04.BreakStickySession.Id);
         progress.MarkSolved(Chapter04.RepairStickySession.Id);
 
-        await window.Row("Go back").WaitForAsync();
+        // VS Code can start watching the folder seconds after it shows the view, and doesn't report earlier changes.
+        await window.UntilAsync(() =>
+        {
+            File.SetLastWriteTimeUtc(progress.Path, DateTime.UtcNow);
+            return window.Row("Go back").IsVisibleAsync();
+        });
         await window.Row("Consistency models, 2 of 2 solved").Locator(".monaco-tl-twistie").ClickAsync();
         await Assertions.Expect(window.Row("0 of 1 solved, optional")).ToHaveCountAsync(3);
         await window.Row("Continue").ClickAsync();
