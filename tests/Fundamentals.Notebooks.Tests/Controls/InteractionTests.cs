@@ -198,7 +198,8 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
 
     public sealed class SharedSession : IDisposable
     {
-        public CSharpSession Session { get; } = new(new SessionOptions());
+        // The default is the current directory, which can be a folder that another test is about to delete.
+        public CSharpSession Session { get; } = new(new SessionOptions { WorkingDirectory = Path.GetTempPath() });
 
         public void Dispose() => Session.Dispose();
     }
