@@ -105,7 +105,10 @@ public sealed class OpenPage
     public Task<int> CountAsync(string selector) => Page.Locator(selector).CountAsync();
 
     // What observes sizes is told in a frame after the layout; before the second one from now all of it has been.
-    private async Task LaidOutAsync() => await Page.EvaluateAsync("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))");
+    // Playwright's timeout doesn't cover a script, so a page that gets no more frames would hang the whole run.
+    private async Task LaidOutAsync() => await Page
+        .EvaluateAsync("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
+        .WaitAsync(TimeSpan.FromMilliseconds(Patience));
 }
 
 /// <summary>How a reader looks at a page.</summary>
