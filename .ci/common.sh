@@ -81,7 +81,7 @@ install_packages() {
 install_code_server() {
     [ -z "${FUNDAMENTALS_CODE_SERVER:-}" ] || return
     local prefix=$scratch/code-server
-    local npm_install=(env "PATH=$prefix/bin:$PATH" npm install --silent --omit=dev --ignore-scripts --no-audit)
+    local npm_install=(env "PATH=$prefix/bin:$PATH" npm install --loglevel=error --omit=dev --ignore-scripts --no-audit)
     if ! {
         install_from_conda_forge "$prefix" "nodejs=$(npm view "code-server@$1" engines.node)" &&
             "${npm_install[@]}" --global --prefix "$prefix" "code-server@$1" &&
