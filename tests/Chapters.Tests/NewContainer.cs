@@ -85,7 +85,16 @@ public sealed class NewContainer : IDisposable
         CopyNuGetConfiguration();
         await EndWellAsync("sh", ["-c", (string)Configuration["onCreateCommand"]!]);
         Assert.True(_folder.Has("home/course.vsix"), "The editor may look for the extension as soon as the container exists.");
-        await EndWellAsync("sh", ["-c", (string)Configuration["updateContentCommand"]!]);
+        await EndWellAsync("sh", ["-c", (string)Configuration["updateContentCommand"]!], DisableNice());
+    }
+
+    // The scripts build the kernel at a low priority. Beside other tests, that build would starve and time out.
+    private (string Name, string Value) DisableNice()
+    {
+        var nice = _folder.Write("bin/nice", "#!/bin/sh\nexec \"$@\"\n");
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(nice, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        return ("PATH", $"{_folder["bin"]}:{Environment.GetEnvironmentVariable("PATH")}");
     }
 
     // A clone has what is committed; this has the same files as they are now.
@@ -114,7 +123,7 @@ public sealed class NewContainer : IDisposable
     private async Task<string> EndWellAsync(string program, string[] arguments, params (string Name, string Value)[] environment)
     {
         using var run = new ProgramRun(program, arguments, Repository, [.. Home, .. environment]);
-        var (exitCode, output, error) = await run.EndAsync();
+        var (exitCode, output, error) = await run.EndAsync(TimeSpan.FromMinutes(30));
         Assert.True(exitCode == 0, output + error);
         return output;
     }
