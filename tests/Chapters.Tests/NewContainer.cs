@@ -123,7 +123,7 @@ public sealed class NewContainer : IDisposable
     private async Task<string> EndWellAsync(string program, string[] arguments, params (string Name, string Value)[] environment)
     {
         using var run = new ProgramRun(program, arguments, Repository, [.. Home, .. environment]);
-        var (exitCode, output, error) = await run.EndAsync(TimeSpan.FromMinutes(30));
+        var (exitCode, output, error) = await run.EndAsync();
         Assert.True(exitCode == 0, output + error);
         return output;
     }
