@@ -88,6 +88,9 @@ public sealed class WorkspaceFeatureTests
         const string models = "04-consistency-models.ipynb";
         await using var server = new CodeServer();
         await server.InstallAsync();
+        // As in a window's first seconds, VS Code reports no changes to files.
+        var settings = Path.Combine(server.Workspace, ".vscode", "settings.json");
+        File.WriteAllText(settings, """{ "files.watcherExclude": { "**": true } }""");
         var progress = ProgressFile.In(server.Workspace);
         progress.MarkSolved(Chapter04.ReadYourWrites.Id);
         var window = await server.OpenAsync(models);
@@ -97,12 +100,7 @@ public sealed class WorkspaceFeatureTests
         progress.MarkSolved(Chapter04.BreakStickySession.Id);
         progress.MarkSolved(Chapter04.RepairStickySession.Id);
 
-        // VS Code can start watching the folder seconds after it shows the view, and doesn't report earlier changes.
-        await window.UntilAsync(() =>
-        {
-            File.SetLastWriteTimeUtc(progress.Path, DateTime.UtcNow);
-            return window.Row("Go back").IsVisibleAsync();
-        });
+        await window.Row("Go back").WaitForAsync();
         await window.Row("Consistency models, 2 of 2 solved").Locator(".monaco-tl-twistie").ClickAsync();
         await Assertions.Expect(window.Row("0 of 1 solved, optional")).ToHaveCountAsync(3);
         await window.Row("Continue").ClickAsync();

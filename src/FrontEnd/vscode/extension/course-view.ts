@@ -5,7 +5,7 @@ import * as vscode from "vscode";
 import type { Entry } from "../contract";
 import { headingsOf, isOurs } from "./cells";
 import { openAt } from "./opening";
-import { nextAfter, progressOf } from "./progress";
+import { nextAfter, progressOf, watchProgress } from "./progress";
 import { testTicket, ticketAt } from "./terminal";
 import { courseOf, findWorkspace } from "./workspace";
 
@@ -35,7 +35,6 @@ export function addCourseView(context: vscode.ExtensionContext): vscode.Disposab
     void context.workspaceState.update("bookmark", { path, title, cell: selection.start } satisfies Bookmark);
     if (isNew) changed.fire();
   };
-  const progress = vscode.workspace.createFileSystemWatcher("**/.progress.json");
   void vscode.commands.executeCommand("setContext", "fundamentals.hasWorkspace", findWorkspace() !== undefined);
 
   return vscode.Disposable.from(
@@ -56,8 +55,7 @@ export function addCourseView(context: vscode.ExtensionContext): vscode.Disposab
     }),
     vscode.window.onDidChangeNotebookEditorSelection(({ notebookEditor }) => mark(notebookEditor)),
     vscode.window.onDidChangeActiveNotebookEditor((editor) => editor && mark(editor)),
-    progress,
-    ...[progress.onDidCreate, progress.onDidChange, progress.onDidDelete].map((on) => on(() => changed.fire())),
+    ...watchProgress(courseOf(context), () => changed.fire()),
   );
 }
 

@@ -1,5 +1,7 @@
 // How far the reader is. Only a chapter's core path counts toward finishing it.
+import { unwatchFile, watchFile } from "node:fs";
 import { dirname, join, relative } from "node:path";
+import type { Disposable } from "vscode";
 import { nextPage } from "../../saved-work/data/next-page";
 import type { Course, Entry } from "../contract";
 import { findWorkspace, readJson } from "./workspace";
@@ -22,6 +24,23 @@ export function nextAfter({ route, chapters }: Course, notebook: string | undefi
   return [...chapters, ...route].find(({ path }) => pageOf(path!) === next);
 }
 
+/** Polls the progress files, because VS Code's watcher can start seconds late and doesn't report earlier changes. */
+export function watchProgress({ outline }: Course, onChange: () => void): Disposable[] {
+  if (findWorkspace() === undefined) return [];
+  return [...new Set(outline.flatMap(progressFilesOf))].map((file) => {
+    watchFile(file, { interval: 500, persistent: false }, onChange);
+    return { dispose: () => unwatchFile(file, onChange) };
+  });
+}
+
+function progressFilesOf({ exercise, path, children }: Entry): string[] {
+  return exercise ? [progressFileBeside(path!)] : children.flatMap(progressFilesOf);
+}
+
+function progressFileBeside(notebook: string): string {
+  return join(findWorkspace() ?? "", dirname(notebook), ".progress.json");
+}
+
 function isFinished(chapter: Entry): boolean {
   const { solved, count } = progressOf(chapter);
   return count > 0 && solved === count;
@@ -30,8 +49,7 @@ function isFinished(chapter: Entry): boolean {
 // A check reports a damaged file when it tries to save to it.
 function solvedBeside(notebook: string): unknown[] {
   try {
-    const file = join(findWorkspace() ?? "", dirname(notebook), ".progress.json");
-    const { solved } = readJson(file) as { solved: unknown };
+    const { solved } = readJson(progressFileBeside(notebook)) as { solved: unknown };
     return Array.isArray(solved) ? solved : [];
   } catch {
     return [];
