@@ -91,9 +91,7 @@ public sealed class NewContainer : IDisposable
     // The scripts build the kernel at a low priority. Beside other tests, that build would starve and time out.
     private (string Name, string Value) DisableNice()
     {
-        var nice = _folder.Write("bin/nice", "#!/bin/sh\nexec \"$@\"\n");
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(nice, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        _folder.WriteScript("bin/nice", "#!/bin/sh\nexec \"$@\"\n");
         return ("PATH", $"{_folder["bin"]}:{Environment.GetEnvironmentVariable("PATH")}");
     }
 

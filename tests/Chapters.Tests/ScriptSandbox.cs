@@ -30,12 +30,10 @@ internal sealed class ScriptSandbox : IDisposable
     /// <summary>Adds or replaces a program, which records its arguments and then runs some shell code.</summary>
     public void Stub(string program, string code = "")
     {
-        var file = Folder[$"bin/{program}"];
+        var name = $"bin/{program}";
         // Writing through a link would overwrite the real tool.
-        File.Delete(file);
-        File.WriteAllText(file, $"#!/bin/bash\necho \"{program} $*\" >>\"$HOME/../calls\"\n{code}\n");
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(file, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        File.Delete(Folder[name]);
+        Folder.WriteScript(name, $"#!/bin/bash\necho \"{program} $*\" >>\"$HOME/../calls\"\n{code}\n");
     }
 
     public ProgramRun Start(string command) =>

@@ -105,9 +105,7 @@ public sealed class PublishCommandTests : IDisposable
         _folder.Write("a.ipynb", NotebookText.Of(Copy(Chart)));
         var hanging = NotebookText.Of(NotebookText.Code("await Task.Delay(-1);"));
         _folder.Write("b.ipynb", hanging);
-        var browser = _folder.Write("browser", $"#!/bin/sh\necho $$ > started\nexec '{Chromium.Program}' \"$@\"\n");
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(browser, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        var browser = _folder.WriteScript("browser", $"#!/bin/sh\necho $$ > started\nexec '{Chromium.Program}' \"$@\"\n");
 
         var (exitCode, _, error) = await Interruption.OfAsync(_folder, Program, "a.ipynb", "b.ipynb", "--chromium", browser);
 

@@ -20,6 +20,15 @@ internal sealed class TemporaryFolder(string prefix = "fundamentals-") : IDispos
         return path;
     }
 
+    /// <summary>Writes a file that its owner can run, and returns its full path.</summary>
+    public string WriteScript(string name, string content)
+    {
+        var path = Write(name, content);
+        if (!OperatingSystem.IsWindows())
+            File.SetUnixFileMode(path, UnixFileMode.UserRead | UnixFileMode.UserWrite | UnixFileMode.UserExecute);
+        return path;
+    }
+
     public string Read(string name) => File.ReadAllText(this[name]);
 
     public bool Has(string name) => File.Exists(this[name]);

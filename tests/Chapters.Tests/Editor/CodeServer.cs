@@ -82,14 +82,11 @@ internal sealed class CodeServer : IAsyncDisposable
     {
         static string Quote(string text) => $"'{text.Replace("'", @"'\''")}'";
         var variables = string.Join(' ', Variables.Select(variable => $"{variable.Item1}={Quote(variable.Item2)}"));
-        var script = _folder.Write("bin/code", $"""
+        return _folder.WriteScript("bin/code", $"""
             #!/bin/sh
             [ "$1" != . ] || exec echo "code $*"
             {variables} exec {string.Join(' ', Profile.Prepend(_program).Select(Quote))} "$@"
             """);
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(script, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        return script;
     }
 
     /// <summary>Opens the workspace and a notebook in it at once, as the command does. The folder isn't trusted yet.</summary>

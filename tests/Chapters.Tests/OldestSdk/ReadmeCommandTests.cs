@@ -22,9 +22,7 @@ public sealed class ReadmeCommandTests(OldestSdkClone clone) : IClassFixture<Old
     public async Task Code_InstallsTheExtensionAndOpensTheFirstChapter()
     {
         using var folder = new TemporaryFolder();
-        var editor = folder.Write("code", Editor);
-        if (!OperatingSystem.IsWindows())
-            File.SetUnixFileMode(editor, UnixFileMode.UserRead | UnixFileMode.UserExecute);
+        var editor = folder.WriteScript("code", Editor);
 
         using var code = await clone.StartAsync($"{Cli} code", "--editor", editor);
 

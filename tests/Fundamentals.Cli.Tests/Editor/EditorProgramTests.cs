@@ -39,15 +39,12 @@ public sealed class EditorProgramTests : IDisposable
 
     private EditorProgram WriteEditor(string install)
     {
+        Assert.SkipWhen(OperatingSystem.IsWindows(), "The editor is a shell script.");
         _folder.Write("package/extension/package.json", """{"version": "1.2.3"}""");
         Directory.CreateDirectory(_folder[".fundamentals/editor"]);
         ZipFile.CreateFromDirectory(_folder["package"], _folder[ExtensionPackage.Name]);
         _folder.Write("installed", "fundamentals.course@1.2.34\n");
-        var script = _folder.Write("code", $"#!/bin/sh\n[ $1 = --install-extension ] || exec cat installed\n{install}\n");
-        if (OperatingSystem.IsWindows())
-            Assert.Skip("The editor is a shell script.");
-        else
-            File.SetUnixFileMode(script, UnixFileMode.UserRead | UnixFileMode.UserExecute);
-        return new(script);
+        var script = $"#!/bin/sh\n[ $1 = --install-extension ] || exec cat installed\n{install}\n";
+        return new(_folder.WriteScript("code", script));
     }
 }
