@@ -44,8 +44,13 @@ public sealed class ExtensionTests
         await using var server = new CodeServer(CodeServer.Old);
         await server.InstallAsync();
         var window = await server.OpenAsync(FirstChapter);
+        await window.Row("Start here, 0 of 2 solved").WaitForAsync();
+        await window.WaitForKernelAsync();
+        var untrustedTab = await window.Page.Locator(".tab.active").ElementHandleAsync();
 
         await window.Button("Yes, I trust the authors").ClickAsync();
+        // The extension reopens the notebook a few seconds later, and an earlier guess wouldn't scroll to its result.
+        await untrustedTab.WaitForElementStateAsync(ElementState.Hidden);
         await window.WaitForKernelAsync();
 
         await PredictAndCloseAsync(window, server);
