@@ -77,17 +77,18 @@ install_packages() {
 }
 
 # Takes a version of its makers' npm package, which needs its own Node.js and runs without compiling anything.
-# Set FUNDAMENTALS_CODE_SERVER to use one that you already have.
+# Set FUNDAMENTALS_CODE_SERVER_VERSION to install another, or FUNDAMENTALS_CODE_SERVER to use one that you already have.
 install_code_server() {
     [ -z "${FUNDAMENTALS_CODE_SERVER:-}" ] || return
-    local prefix=$scratch/code-server
+    local prefix=$scratch/code-server package=code-server@${FUNDAMENTALS_CODE_SERVER_VERSION:-$1}
     local npm_install=(env "PATH=$prefix/bin:$PATH" npm install --loglevel=error --omit=dev --ignore-scripts --no-audit)
     if ! {
-        install_from_conda_forge "$prefix" "nodejs=$(npm view "code-server@$1" engines.node)" &&
-            "${npm_install[@]}" --global --prefix "$prefix" "code-server@$1" &&
+        install_from_conda_forge "$prefix" "nodejs=$(npm view "$package" engines.node)" &&
+            "${npm_install[@]}" --global --prefix "$prefix" "$package" &&
             (cd "$prefix/lib/node_modules/code-server/lib/vscode" && "${npm_install[@]}" && cd extensions && "${npm_install[@]}")
     }; then
-        abort "Could not install code-server. Install micromamba and npm, or set FUNDAMENTALS_CODE_SERVER to its path."
+        abort "Could not install $package, which needs micromamba and npm. The reason is above.
+Set FUNDAMENTALS_CODE_SERVER_VERSION to try another version, or FUNDAMENTALS_CODE_SERVER to the path of your own."
     fi
     export FUNDAMENTALS_CODE_SERVER=$prefix/bin/code-server
 }
