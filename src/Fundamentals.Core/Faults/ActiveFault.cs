@@ -34,11 +34,15 @@ internal sealed class ActiveFault(FaultInjector injector, int number, Fault faul
     /// <summary>Counts a message if an aimed fault names it, and says whether it's the one to strike.</summary>
     public bool Strikes(Message message) => _untilStrike > 0
         && Fault.Nodes[0] == message.From && Fault.Others[0] == message.To
-        && (Fault.Aim?.Message is not { } name || name == Fault.NameOf(message.Body)) && --_untilStrike == 0;
+        && (Fault.Aim?.Message is not { } name || HasName(message.Body, name)) && --_untilStrike == 0;
 
     public bool Matches(FaultKind kind, string node) => Fault.Kind == kind && Fault.Nodes[0] == node;
 
     public void Dispose() => injector.End(this);
+
+    // A fault can also name an HTTP message by its type, to count the messages of every path.
+    private static bool HasName(object body, string name) =>
+        name == Fault.NameOf(body) || (body is INamedBody && name == BodyType.NameOf(body));
 
     private bool Crosses(string from, string to) => Nodes.Contains(SideOf(from)) && Others.Contains(SideOf(to));
 

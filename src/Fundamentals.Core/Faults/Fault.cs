@@ -160,8 +160,13 @@ public sealed record Fault
     }
 
     /// <summary>Names a message's body as the faults that are aimed at it do.</summary>
-    internal static string NameOf(object body) =>
-        body switch { string text => text, bool flag => flag ? "true" : "false", _ => BodyType.NameOf(body) };
+    internal static string NameOf(object body) => body switch
+    {
+        string text => text,
+        bool flag => flag ? "true" : "false",
+        INamedBody named => named.Name,
+        _ => BodyType.NameOf(body),
+    };
 
     internal static Fault Aimed(FaultKind kind, string from, string to, TimeSpan delay, string? message, int number)
     {

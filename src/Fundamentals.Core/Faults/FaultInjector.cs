@@ -89,7 +89,7 @@ public sealed partial class FaultInjector
     public IDisposable Crash(string node) => Begin(Fault.Crash(node));
 
     /// <summary>
-    /// Restarts a node, crashing it first if it is up. Its state machine's Start method is called again.
+    /// Restarts a node, crashing it first if it is up. It runs its Start method or startup again, and isn't paused.
     /// </summary>
     /// <param name="node">The node.</param>
     /// <param name="loseMemory">
@@ -106,6 +106,7 @@ public sealed partial class FaultInjector
             Begin(Fault.Crash(node, loseMemory));
         var crashes = _active.FindAll(active => active.Matches(FaultKind.Crash, node));
         crashes[^1].Fault = crashes[^1].Fault with { LoseMemory = loseMemory };
+        Resume(node);
         EndAll(crashes);
     }
 

@@ -29,7 +29,7 @@ public partial class ServiceClient(Client client, string node, HistoryRecorder h
     /// <summary>Gets the virtual time since the simulation started.</summary>
     public TimeSpan Now => Client.Now;
 
-    /// <inheritdoc cref="Client.Delay"/>
+    /// <inheritdoc cref="Caller.Delay(TimeSpan, CancellationToken)"/>
     public Task Delay(TimeSpan delay, CancellationToken cancellationToken = default) => Client.Delay(delay, cancellationToken);
 
     /// <inheritdoc cref="Client.Note"/>

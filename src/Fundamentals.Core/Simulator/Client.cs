@@ -4,7 +4,7 @@ namespace Fundamentals.Simulator;
 /// A simulated client: an async script that calls nodes and awaits their responses. Its messages cross the same network
 /// as the nodes' messages.
 /// </summary>
-public sealed class Client : IReceiver
+public sealed partial class Client : Caller, IReceiver
 {
     /// <summary>The note that is added to the trace when a client's script finishes.</summary>
     public const string Done = "done";
@@ -15,29 +15,26 @@ public sealed class Client : IReceiver
     private static readonly Dropped Unexpected = new(DropReason.Unexpected);
 
     private readonly Func<Client, Task> _script;
-    private readonly HashSet<Wait> _waits = [];
-    private readonly Dictionary<long, CallWait> _calls = [];
     private readonly Endpoint _endpoint;
-    private Wait? _last;
     private Task? _runner;
     private volatile bool _finished;
 
     internal Client(Simulation simulation, string name, Func<Client, Task> script)
+        : base(simulation, name)
     {
-        Simulation = simulation;
-        Name = name;
+        ReturnsRefusals = true;
         _script = script;
         _endpoint = simulation.Network.Add(name, this);
     }
 
-    /// <summary>Gets the client's name.</summary>
-    public string Name { get; }
-
     /// <summary>Gets the simulation that the client runs in.</summary>
-    public Simulation Simulation { get; }
+    public new Simulation Simulation => base.Simulation;
 
     /// <summary>Gets the client's own seeded random stream. Use it instead of <c>Random.Shared</c>.</summary>
-    public RandomStream Random => field ??= Simulation.Random("client " + Name);
+    public override RandomStream Random => field ??= Simulation.Random("client " + Name);
+
+    /// <summary>Gets the simulation's clock, which is always right.</summary>
+    public override TimeProvider Time => Simulation;
 
     /// <summary>Gets the virtual time since the simulation started.</summary>
     public TimeSpan Now => Simulation.Now;
@@ -64,81 +61,15 @@ public sealed class Client : IReceiver
     /// <summary>Gets what to change if the script awaits something outside the simulation, or else null.</summary>
     internal string? AdviceIfOutside => HasNoSimulatedWait ? AwaitChain.AdviceIfOutside(_runner!) : null;
 
-    internal IReadOnlyCollection<Wait> Waits => _waits;
-
     /// <summary>Gets a value indicating whether the script is suspended, but not in a call or delay.</summary>
-    internal bool HasNoSimulatedWait => _runner is not null && !_finished && _waits.Count == 0;
+    internal bool HasNoSimulatedWait => _runner is not null && !_finished && Waits.Count == 0;
 
     internal System.Reflection.Module ScriptModule => _script.Method.Module;
-
-    /// <summary>Gets what it has waited for last, in words.</summary>
-    internal string? LastWait => _last?.What;
-
-    /// <summary>Waits in virtual time. Use it instead of <c>Task.Delay</c>.</summary>
-    /// <param name="delay">
-    /// How long to wait. Must not be negative, except for <see cref="Timeout.InfiniteTimeSpan"/>, which waits until
-    /// canceled.
-    /// </param>
-    /// <param name="cancellationToken">Ends the wait early with a <see cref="TaskCanceledException"/>.</param>
-    /// <exception cref="LeftSimulationException">The simulation is not running, or this is not its thread.</exception>
-    public Task Delay(TimeSpan delay, CancellationToken cancellationToken = default)
-    {
-        Require.Duration(delay, nameof(delay));
-        Simulation.Guard.Loop.RequireInside("Delay");
-        if (cancellationToken.IsCancellationRequested)
-            return Task.FromCanceled(cancellationToken);
-        var wait = new DelayWait(this, delay);
-        Begin(wait, delay, cancellationToken);
-        return wait.Task;
-    }
-
-    /// <summary>Sends a request and waits for the response.</summary>
-    /// <param name="to">The name of the node to call.</param>
-    /// <param name="body">The request.</param>
-    /// <param name="deadline">
-    /// The timeout, measured from now, or <see cref="Timeout.InfiniteTimeSpan"/> for none. Default:
-    /// <see cref="SimulationOptions.CallTimeout"/>.
-    /// </param>
-    /// <param name="cancellationToken">Stops waiting. The node may still process the request.</param>
-    /// <returns>The body of the response.</returns>
-    /// <exception cref="TimeoutException">
-    /// No response arrived in time. The node may or may not have processed the request.
-    /// </exception>
-    /// <exception cref="UnavailableException">A service's handler threw, or the response is a refusal instead.</exception>
-    /// <exception cref="LeftSimulationException">The simulation is not running, or this is not its thread.</exception>
-    public Task<T> Call<T>(string to, object body, TimeSpan? deadline = null, CancellationToken cancellationToken = default)
-    {
-        var call = CallAsync<T>(to, body, deadline, cancellationToken);
-        if (!call.IsCompleted && _last is CallWait wait)
-            wait.CallersTask = call;
-        return call;
-    }
-
-    /// <summary>Sends a request and waits for a response of any type.</summary>
-    /// <inheritdoc cref="Call{T}(string, object, TimeSpan?, CancellationToken)"/>
-    public Task<object> Call(string to, object body, TimeSpan? deadline = null, CancellationToken cancellationToken = default) =>
-        Call<object>(to, body, deadline, cancellationToken);
-
-    /// <inheritdoc cref="Service.Call{T}"/>
-    public Task<T> Call<T>(string to, object body, TimeSpan timeout) => Call<T>(to, body, timeout, default);
-
-    /// <inheritdoc cref="Service.Call{T}"/>
-    public Task<object> Call(string to, object body, TimeSpan timeout) => Call<object>(to, body, timeout, default);
-
-    /// <summary>Sends a one-way message without waiting for a response.</summary>
-    /// <param name="to">The name of a node or client.</param>
-    /// <param name="body">The message body. Must not be null.</param>
-    public void Send(string to, object body)
-    {
-        Message.RequireBody(body);
-        Simulation.Guard.Loop.RequireInside("Send");
-        Simulation.Network.Send(_endpoint, to, body);
-    }
 
     /// <summary>Adds a note to the trace, which diagrams show on the client's timeline.</summary>
     /// <param name="note">The text of the note.</param>
     /// <exception cref="LeftSimulationException">The simulation is running on another thread.</exception>
-    public void Note(string note)
+    public override void Note(string note)
     {
         Simulation.Guard.Loop.RequireNotElsewhere("Note");
         Simulation.Trace.Add(Simulation.Now, TraceKind.Note, Name, detail: note);
@@ -147,7 +78,7 @@ public sealed class Client : IReceiver
     /// <summary>Completes the call that a response belongs to. Late responses and other messages are dropped.</summary>
     void IReceiver.Arrive(Message message, long sent)
     {
-        if (!_calls.TryGetValue(message.Request, out var call))
+        if (!Calls.TryGetValue(message.Request, out var call))
         {
             Simulation.Network.Drop(message, message.Request > 0 ? Late : Unexpected, sent);
             return;
@@ -156,29 +87,45 @@ public sealed class Client : IReceiver
         var trace = Simulation.Trace;
         trace.Current = trace.Add(Simulation.Now, TraceKind.Deliver, Name, message, cause: sent);
         IsServed |= message.Body is not Refusal;
-        call.End(message.Body);
+        call.Receive(message.Body);
     }
 
-    /// <summary>Sends a request and returns the response, or null if the call times out.</summary>
-    internal Task<object?> TryCall(string to, object body) =>
-        BeginCall(to, body, deadline: null, throwOnTimeout: false, CancellationToken.None);
-
-    /// <summary>Records a timeout in the trace, as the cause of whatever the script does next.</summary>
-    internal void TimeOut(CallWait call)
+    /// <summary>Sends a request and returns any response, even a refusal, or null if the call times out.</summary>
+    internal Task<object?> TryCall(string to, object body)
     {
-        var trace = Simulation.Trace;
-        trace.Current = trace.Add(Simulation.Now, TraceKind.Timeout, Name, call.Request, cause: call.Sent);
+        var call = new QuietCall(this);
+        call.Begin(to, body, timeout: null, CancellationToken.None);
+        return call.Response;
     }
 
     /// <summary>Runs the script until its first await.</summary>
     internal void Start() => _runner = RunAsync();
 
-    internal void Ended(Wait wait)
+    internal override bool Allows(string operation)
     {
-        _waits.Remove(wait);
-        if (wait is CallWait call)
-            _calls.Remove(call.Request.Request);
+        Simulation.Guard.Loop.RequireInside(operation);
+        return true;
     }
+
+    // An exception in a client's script ends the run anyway.
+    internal override bool TryReject(Exception mistake) => false;
+
+    internal override (Message Message, long Sent) Transmit(string to, object body, long request)
+    {
+        var transmitted = Simulation.Network.Send(_endpoint, to, body, request);
+        if (request != 0)
+            IsServed ??= false;
+        return transmitted;
+    }
+
+    internal override IDisposable SetAlarm(TimeSpan after, IAlarm alarm)
+    {
+        var timer = new ClientTimer(this, alarm);
+        Simulation.Schedule(after, timer);
+        return timer;
+    }
+
+    internal override void OnBackgroundTaskFaulted(Task task) => Simulation.Guard.BackgroundTasks.OnFaulted(this, task);
 
     private async Task RunAsync()
     {
@@ -198,36 +145,18 @@ public sealed class Client : IReceiver
         _finished = true;
     }
 
-    private async Task<T> CallAsync<T>(string to, object body, TimeSpan? deadline, CancellationToken cancellationToken)
+    private sealed class ClientTimer(Client client, IAlarm alarm) : ScheduledEvent, IDisposable
     {
-        var call = BeginCall(to, body, deadline, throwOnTimeout: true, cancellationToken);
-        var request = ((CallWait)_last!).Request;
-        var answer = (await call)!;
-        return Responses.ErrorIn<T>(request, answer) is { } error ? throw error : Responses.ValueOf<T>(answer);
-    }
+        public override Client Client => client;
 
-    private Task<object?> BeginCall(
-        string to, object body, TimeSpan? deadline, bool throwOnTimeout, CancellationToken cancellationToken)
-    {
-        Message.RequireBody(body);
-        Simulation.Guard.Loop.RequireInside("Call");
-        var limit = deadline ?? Simulation.Options.CallTimeout;
-        Require.Duration(limit, nameof(deadline));
-        cancellationToken.ThrowIfCancellationRequested();
-        var (request, sent) = Simulation.Network.Send(_endpoint, to, body, Simulation.Network.NewRequest());
-        var wait = new CallWait(this, request, sent, limit, throwOnTimeout);
-        _calls.Add(request.Request, wait);
-        IsServed ??= false;
-        Begin(wait, limit, cancellationToken);
-        return wait.Task;
-    }
+        public override void Run()
+        {
+            // No fault is aimed at a client's steps, so its trace needs only the timeouts.
+            if (alarm is CallWait)
+                client.Simulation.Trace.Current = alarm.Record(client.Simulation.Trace, client.Now, client.Name);
+            alarm.Ring();
+        }
 
-    private void Begin(Wait wait, TimeSpan limit, CancellationToken cancellationToken)
-    {
-        _waits.Add(wait);
-        _last = wait;
-        if (limit != Timeout.InfiniteTimeSpan)
-            Simulation.Schedule(limit, wait);
-        wait.CancelWith(cancellationToken);
+        public void Dispose() => Revision++;
     }
 }

@@ -28,3 +28,10 @@ public interface ILabeled
     /// <summary>Gets the label. Diagrams truncate it after 32 characters.</summary>
     string Label { get; }
 }
+
+/// <summary>A message body whose type says too little about it, such as an HTTP request.</summary>
+internal interface INamedBody
+{
+    /// <summary>Gets what verdicts and aimed faults call it.</summary>
+    string Name { get; }
+}

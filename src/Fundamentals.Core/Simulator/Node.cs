@@ -33,7 +33,20 @@ internal sealed class Node : INode, IReceiver
 
     public RandomStream Random => field ??= _simulation.Random("node " + Name);
 
-    public DateTimeOffset Now => _simulation.GetUtcNow().AddTicks(_clock?.Error(_simulation.Now.Ticks) ?? 0);
+    public DateTimeOffset Now
+    {
+        get
+        {
+            HasReadClock = true;
+            return _simulation.GetUtcNow().AddTicks(_clock?.Error(_simulation.Now.Ticks) ?? 0);
+        }
+    }
+
+    /// <summary>Gets whether its code has read the time of day. If not, a skew can't affect it.</summary>
+    public bool HasReadClock { get; private set; }
+
+    /// <summary>Gets its monotonic clock in ticks, which can drift but never jumps.</summary>
+    public long Timestamp => _simulation.Now.Ticks + (_clock?.DriftAt(_simulation.Now.Ticks) ?? 0);
 
     public Endpoint Endpoint { get; }
 
@@ -116,8 +129,8 @@ internal sealed class Node : INode, IReceiver
         timer.Dispose();
         var trace = _simulation.Trace;
         // A timer has no cause in the trace, even if it fires right after a message that was buffered during a pause.
-        trace.Current = timer.Timer is ServiceWait wait
-            ? wait.Trace(trace, _simulation.Now, Name)
+        trace.Current = timer.Timer is IAlarm alarm
+            ? alarm.Record(trace, _simulation.Now, Name)
             : trace.Add(_simulation.Now, TraceKind.Timer, Name, detail: timer.Timer, cause: 0);
         Machine.TimerFired(this, timer.Timer);
         EndStep();
@@ -134,6 +147,7 @@ internal sealed class Node : INode, IReceiver
         _startEvent?.Cancel();
         (_isUp, IsRunning, _startEvent) = (false, false, null);
         Incarnation++;
+        Service?.AbandonWork();
         foreach (var arrival in _inbox.Where(arrival => arrival.Message is not null))
             _simulation.Network.Drop(arrival.Message!, Down, arrival.Sent);
         _inbox.Clear();
@@ -158,6 +172,12 @@ internal sealed class Node : INode, IReceiver
     {
         _resumeEvent = new ScheduledAction(CatchUp, Who);
         _simulation.Schedule(TimeSpan.Zero, _resumeEvent);
+    }
+
+    public void RecordState()
+    {
+        if (State is { } machine)
+            _simulation.Trace.StateLog?.Record(_simulation.Now, _simulation.Trace.Current, Name, machine);
     }
 
     private IHasState? State => Service is { HasState: false } ? null : Machine as IHasState;
@@ -199,9 +219,8 @@ internal sealed class Node : INode, IReceiver
 
     private void EndStep()
     {
-        var trace = _simulation.Trace;
-        if (trace.StateLog is { } log && State is { } machine)
-            log.Record(_simulation.Now, trace.Current, Name, machine);
+        if (_simulation.Trace.StateLog is not null)
+            RecordState();
         if (_crashAfterStep is not { } crash)
             return;
         _crashAfterStep = null;
@@ -235,7 +254,10 @@ internal sealed class NodeClock
     private double _rate;
 
     /// <summary>Returns how many ticks the clock is ahead of true time, or behind if negative.</summary>
-    public long Error(long now) => Offset + (long)Math.Round(_accumulatedDrift + (now - _changedAt) * _rate);
+    public long Error(long now) => Offset + DriftAt(now);
+
+    /// <summary>Returns the part of the error that comes from running fast or slow.</summary>
+    public long DriftAt(long now) => (long)Math.Round(_accumulatedDrift + (now - _changedAt) * _rate);
 
     /// <summary>Gets or sets the skew in ticks. A negative value sets the clock back.</summary>
     public long Offset { get; set; }

@@ -35,72 +35,75 @@ public sealed partial class Simulation
     /// </summary>
     /// <param name="name">The client's name. Must be unique among nodes and clients.</param>
     /// <param name="script">May return the words that follow the client's name, such as "gets the ticket".</param>
-    public Client AddUser(string name, Func<Client, Task<string>> script) => AddClient(name, TimeSpan.Zero, script);
+    public Client AddUser(string name, Func<Client, Task<string>> script) => AddUser(name, TimeSpan.Zero, script);
 
     /// <inheritdoc cref="AddUser(string, Func{Client, Task{string}})"/>
-    public Client AddUser(string name, Func<Client, Task> script) => AddUser(name, TimeSpan.Zero, script);
-
-    /// <inheritdoc cref="AddClient(string, TimeSpan, Func{Client, Task{string}})"/>
-    public Client AddUser(string name, TimeSpan after, Func<Client, Task<string>> script) => AddClient(name, after, script);
-
-    /// <inheritdoc cref="AddClient(string, TimeSpan, Func{Client, Task{string}})"/>
-    public Client AddUser(string name, TimeSpan after, Func<Client, Task> script)
-    {
-        ArgumentNullException.ThrowIfNull(script);
-        return AddClient(name, after, async client =>
-        {
-            await script(client);
-            return "finishes";
-        });
-    }
+    public Client AddUser(string name, Func<Client, Task> script) => AddUser(name, WithResult(script));
 
     /// <summary>
-    /// Adds a client that starts later and ends with a <see cref="Client.Result"/>. A timeout or refusal that its script
-    /// doesn't catch becomes that result, instead of ending the run.
+    /// Adds a user who starts later. A timeout or an error that the script doesn't catch becomes the user's
+    /// <see cref="Client.Result"/>, instead of ending the run.
     /// </summary>
-    /// <param name="name">The client's name. Must be unique among nodes and clients.</param>
+    /// <param name="name">The user's name. Must be unique among nodes and clients.</param>
     /// <param name="after">How long from now the script starts. Must not be negative.</param>
-    /// <param name="script">Returns the words that follow the client's name, such as "gets the ticket".</param>
-    public Client AddClient(string name, TimeSpan after, Func<Client, Task<string>> script)
+    /// <param name="script">May return the words that follow the user's name, such as "gets the ticket".</param>
+    public Client AddUser(string name, TimeSpan after, Func<Client, Task<string>> script)
     {
         ArgumentNullException.ThrowIfNull(script);
         ArgumentOutOfRangeException.ThrowIfLessThan(after, TimeSpan.Zero);
-        var added = AddClient(name, async client =>
+        var user = AddClient(name, async client =>
         {
             await client.Delay(after);
             try
             {
                 client.Result = await script(client) ?? "";
             }
-            catch (Exception error) when (ResultOf(error) is { } result)
+            catch (Exception error) when (Responses.DescribeFailedCall(error) is { } result)
             {
-                (client.Result, client.IsServed) = (result, false);
+                client.Result = result;
+                client.IsServed = false;
             }
 
             if (client.Result != "")
                 client.Note(client.Result);
         });
-        added.Result = "hasn't finished";
-        return added;
+        user.Result = "hasn't finished";
+        user.ReturnsRefusals = false;
+        return user;
     }
 
+    /// <inheritdoc cref="AddUser(string, TimeSpan, Func{Client, Task{string}})"/>
+    public Client AddUser(string name, TimeSpan after, Func<Client, Task> script) =>
+        AddUser(name, after, WithResult(script));
+
     /// <summary>
-    /// Adds a client next to a node. It's on that node's side of every partition, isolation or hold that doesn't name the
-    /// client itself. A timeout or refusal that its script doesn't catch becomes its <see cref="Client.Result"/>.
+    /// Adds a user next to a node. The user is on that node's side of every partition, isolation or hold that doesn't
+    /// name the user.
     /// </summary>
-    /// <param name="name">The client's name. Must be unique among nodes and clients.</param>
-    /// <param name="at">The node, which becomes the client's <see cref="Client.Home"/>.</param>
+    /// <param name="name">The user's name. Must be unique among nodes and clients.</param>
+    /// <param name="at">The node, which becomes the user's <see cref="Client.Home"/>.</param>
     /// <param name="after">How long from now the script starts. Must not be negative.</param>
-    /// <param name="script">Returns the words that follow the client's name, such as "gets the ticket".</param>
+    /// <param name="script">May return the words that follow the user's name, such as "gets the ticket".</param>
     /// <exception cref="ArgumentException">There is no such node.</exception>
-    public Client AddClient(string name, string at, TimeSpan after, Func<Client, Task<string>> script)
+    public Client AddUser(string name, string at, TimeSpan after, Func<Client, Task<string>> script)
     {
         if (Network.Find(at).Node is null)
             throw new ArgumentException($"{at} is a client. Put {name} next to a node.", nameof(at));
-        var client = AddClient(name, after, script);
+        var user = AddUser(name, after, script);
         Trace.Homes.Add(name, at);
-        return client;
+        return user;
     }
+
+    /// <inheritdoc cref="AddUser(string, string, TimeSpan, Func{Client, Task{string}})"/>
+    public Client AddUser(string name, string at, TimeSpan after, Func<Client, Task> script) =>
+        AddUser(name, at, after, WithResult(script));
+
+    /// <inheritdoc cref="AddUser(string, string, TimeSpan, Func{Client, Task{string}})"/>
+    public Client AddUser(string name, string at, Func<Client, Task<string>> script) =>
+        AddUser(name, at, TimeSpan.Zero, script);
+
+    /// <inheritdoc cref="AddUser(string, string, TimeSpan, Func{Client, Task{string}})"/>
+    public Client AddUser(string name, string at, Func<Client, Task> script) => AddUser(name, at, WithResult(script));
 
     /// <summary>
     /// States an invariant as what must never happen. The run goes on if it does, and <see cref="Violation"/> and the
@@ -112,7 +115,7 @@ public sealed partial class Simulation
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(what);
         ArgumentNullException.ThrowIfNull(happens);
-        (Trace.Invariants ??= new(this)).AddHarm(what, happens);
+        (Trace.Invariants ??= new(this)).AddHarm(what, AsRule(happens, ifGone: false));
     }
 
     /// <summary>States what must be true when the run has ended. You can call it before or after the run.</summary>
@@ -122,7 +125,7 @@ public sealed partial class Simulation
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(what);
         ArgumentNullException.ThrowIfNull(isTrue);
-        (Trace.Invariants ??= new(this)).AddGoal(what, isTrue);
+        (Trace.Invariants ??= new(this)).AddGoal(what, AsRule(isTrue, ifGone: true));
     }
 
     /// <summary>Says whether a node has started and hasn't crashed since. A paused or isolated node is up.</summary>
@@ -131,10 +134,13 @@ public sealed partial class Simulation
     public bool IsUp(string node) => (Network.Find(node).Node
         ?? throw new ArgumentException($"Name a node. {node} is a client, and never crashes.", nameof(node))).IsRunning;
 
-    private static string? ResultOf(Exception error) => error switch
+    private static Func<Client, Task<string>> WithResult(Func<Client, Task> script)
     {
-        TimeoutException or OperationCanceledException { InnerException: TimeoutException } => Client.TimesOut,
-        UnavailableException refusal => refusal.HadNoEffect ? "is refused" : "gets an error",
-        _ => null,
-    };
+        ArgumentNullException.ThrowIfNull(script);
+        return async user =>
+        {
+            await script(user);
+            return "finishes";
+        };
+    }
 }

@@ -86,6 +86,9 @@ public sealed partial class Simulation : TimeProvider
     /// <summary>Gets the nodes, in the order they were added.</summary>
     internal List<Node> Nodes { get; } = [];
 
+    /// <summary>Gets or sets the service whose code is running, or null while any other code is.</summary>
+    internal Service? CurrentService { get; set; }
+
     /// <summary>Returns the random stream with a given name, creating it on first use.</summary>
     /// <param name="name">A name that says what the stream is for, such as <c>workload</c>.</param>
     public RandomStream Random(string name)
@@ -94,20 +97,6 @@ public sealed partial class Simulation : TimeProvider
         if (!_streams.TryGetValue(name, out var stream))
             _streams.Add(name, stream = new RandomStream(Seed, name));
         return stream;
-    }
-
-    /// <summary>
-    /// Records in <see cref="Trace.States"/> what each node that implements <see cref="IHasState"/> holds, for
-    /// diagrams to show. The run itself doesn't change.
-    /// </summary>
-    /// <exception cref="InvalidOperationException">The simulation has already run, or its trace is off.</exception>
-    public void RecordState()
-    {
-        if (!Trace.IsOn)
-            throw new InvalidOperationException("RecordState needs the trace. Set SimulationOptions.Trace to true.");
-        if (EventCount > 0 && Trace.StateLog is null)
-            throw new InvalidOperationException("Call RecordState before the simulation first runs.");
-        Trace.StateLog ??= new StateLog();
     }
 
     /// <summary>Adds a node, which keeps its state across restarts. It starts once the simulation runs.</summary>
@@ -277,11 +266,17 @@ public sealed partial class Simulation : TimeProvider
     /// <inheritdoc/>
     public override long GetTimestamp() => _now;
 
+    /// <summary>
+    /// Creates a timer in virtual time. One that a service's code creates belongs to that service, so it pauses and
+    /// dies with it.
+    /// </summary>
     /// <inheritdoc/>
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
         ArgumentNullException.ThrowIfNull(callback);
         Guard.Loop.RequireNotElsewhere("CreateTimer");
+        if (CurrentService is { } service)
+            return service.Time.CreateTimer(callback, state, dueTime, period);
         var timer = new VirtualTimer(this, callback, state);
         timer.Change(dueTime, period);
         return timer;
@@ -305,6 +300,7 @@ public sealed partial class Simulation : TimeProvider
             throw new ArgumentException($"Remove async from {name}'s startup, and await in OnStart.", nameof(startup));
         var host = new ServiceHost(this, startup, isDurable);
         AddNode(name, () => host);
+        Guard.OnServiceAdded();
         if (!isDurable)
             Trace.Forgetful.Add(name);
     }
@@ -339,6 +335,7 @@ public sealed partial class Simulation : TimeProvider
         finally
         {
             Trace.Current = 0;
+            CurrentService = null;
             Guard.Exit();
         }
     }

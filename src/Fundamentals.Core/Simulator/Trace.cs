@@ -25,6 +25,7 @@ public enum TraceKind
 
     /// <summary>
     /// A client's or service's call timed out. The message is the request, and a response that arrives later is dropped.
+    /// If a service canceled the call, the detail is "canceled".
     /// </summary>
     Timeout,
 

@@ -491,7 +491,7 @@ public sealed class FaultTests
     }
 
     [Fact]
-    public void Crash_WhilePaused_LosesWhatWasKept()
+    public void Restart_WhilePaused_LosesWhatWasKept_AndEndsThePause()
     {
         _world.AddClient("ann", async ann =>
         {
@@ -502,7 +502,6 @@ public sealed class FaultTests
 
             _faults.Restart("bob");
             Assert.Equal([("hello", DropReason.Down)], Lost);
-            _faults.Resume("bob");
         });
 
         _world.RunUntilIdle();
@@ -517,10 +516,10 @@ public sealed class FaultTests
         _world.AddClient("ann", async ann =>
         {
             _faults.Pause("bob");
-            _faults.Crash("bob");
+            var crash = _faults.Crash("bob");
             ann.Send("bob", "due while he is down");
             await ann.Delay(Way);
-            _faults.Restart("bob");
+            crash.Dispose();
             ann.Send("bob", "due when he is up, and still paused");
             await ann.Delay(Way);
             Assert.Empty(_bob.Heard);

@@ -1,6 +1,6 @@
 namespace Fundamentals.Simulator;
 
-/// <summary>Finds the task of a background method, as in <c>_ = LoopAsync()</c>, from a task that it awaits.</summary>
+/// <summary>Follows tasks that await each other: up to a background method, or down to what it waits for.</summary>
 /// <remarks>
 /// This reads private fields of Task, because nothing else leads to a task that the program has dropped. The public
 /// alternative, <see cref="TaskScheduler.UnobservedTaskException"/>, fires only after a garbage collection, so it would
@@ -16,15 +16,22 @@ internal static class AwaitChain
         typeof(Task).GetField("m_continuationObject", Private)?.FieldType == typeof(object);
 
     /// <summary>Finds the outermost task, which nothing has ever awaited.</summary>
+    /// <param name="task">The innermost task.</param>
+    /// <param name="isShared">Whether two methods await one of the tasks on the way.</param>
     /// <returns>Null if the chain forks, or was abandoned like the loser of a Task.WhenAny.</returns>
     [SuppressMessage("Design", "MA0022", Justification = "The task is inspected, never awaited.")]
-    public static Task? RootOf(Task task)
+    public static Task? RootOf(Task task, out bool isShared)
     {
+        isShared = false;
         for (var depth = 0; IsSupported && depth < MaxDepth; depth++)
         {
             var continuation = Continuation(task);
             if (continuation is not Task outer)
+            {
+                isShared = continuation is List<object?> && IsShared(task);
                 return continuation is null ? task : null;
+            }
+
             task = outer;
         }
 
@@ -34,37 +41,83 @@ internal static class AwaitChain
     /// <summary>Follows an async method down to what it awaits, and says what to change if it can't be simulated.</summary>
     public static string? AdviceIfOutside(Task task)
     {
-        while (!IsShared(task) && MachineOf(task) is { } machine && !task.IsCompleted)
+        List<Type> path = [];
+        object awaited = task;
+        while (path.Count < MaxDepth && SuspendedMethodOf(awaited) is { } machine)
         {
-            var awaited = machine.GetType().GetFields(Private)
-                .Where(field => field.Name.StartsWith("<>u", StringComparison.Ordinal))
-                .Select(field => Read(field.GetValue(machine), "m_task")).OfType<Task>().FirstOrDefault();
-            if (awaited is null)
-                return "Remove Task.Yield or the Channel. Code after them runs on another thread.";
-            task = awaited;
+            path.Add(machine.GetType());
+            var awaiters = Array.FindAll(machine.GetType().GetFields(Private), IsAwaiter);
+            var inner = awaiters.Select(awaiter => AwaitedBy(awaiter.GetValue(machine))).OfType<object>().FirstOrDefault();
+            if (inner is null)
+                return Array.Exists(awaiters, IsYield) ? Escapes.Yield : null;
+            awaited = inner;
         }
 
-        if (IsShared(task))
-            return "Await a shared task as Task.WhenAny(task). .NET resumes a second direct await on another thread.";
-        if (task.GetType().Name.StartsWith("Delay", StringComparison.Ordinal))
-            return "Replace Task.Delay with the Delay of the service or client. Only that waits in virtual time.";
-        return task.CreationOptions is TaskCreationOptions.None ? null
-            : "Replace the SemaphoreSlim or Task.Run with a flag and Delay. Code after them runs on another thread.";
+        path.Add(awaited.GetType());
+        return AdviceFor(awaited) is { } advice ? Escapes.AdviceForApiIn(path) ?? advice : null;
     }
 
     /// <summary>Tells whether no code has awaited a faulted task or read its exception.</summary>
     public static bool IsUnobserved(Task task) =>
         Read(Read(Read(task, "m_contingentProperties"), "m_exceptionsHolder"), "m_isHandled") is false;
 
+    private static string? AdviceFor(object awaited) => awaited switch
+    {
+        Task task when IsShared(task) => Escapes.SharedTask,
+        Task task when task.GetType().Name.StartsWith("Delay", StringComparison.Ordinal) => AdviceForDelay(task),
+        Task { Status: TaskStatus.WaitingToRun or TaskStatus.Running } => Escapes.TaskRun,
+        Task task when Read(task, "_lookForOce") is true => Escapes.TaskRun, // of an async function
+        Task task when task.CreationOptions.HasFlag(TaskCreationOptions.RunContinuationsAsynchronously) =>
+            Escapes.AsyncContinuations,
+
+        // What it awaits has ended, so .NET has sent the rest of the method to the thread pool.
+        Task { IsCompleted: true } => Escapes.SharedTask,
+        Task => null,
+        _ => ResumesElsewhere(awaited) ? Escapes.AsyncContinuations : null,
+    };
+
+    private static string? AdviceForDelay(Task delay)
+    {
+        if (delay.IsCanceled)
+            return Escapes.CanceledDelay;
+        var isReal = Read(delay, "_timer") is { } timer && BlockingCall.IsRuntimeType(timer.GetType());
+        return isReal ? Escapes.RealDelay : null;
+    }
+
+    private static bool ResumesElsewhere(object source) =>
+        source.GetType().Name == "WhenEachState"
+        || source.GetType().GetProperty("RunContinuationsAsynchronously")?.GetValue(source) is true;
+
+    private static object? SuspendedMethodOf(object awaited) => awaited switch
+    {
+        Task task => task.IsCompleted || IsShared(task) ? null : MachineOf(task),
+        _ => awaited as IAsyncStateMachine ?? MachineOf(awaited),
+    };
+
+    private static bool IsAwaiter(FieldInfo field) => field.Name.StartsWith("<>u", StringComparison.Ordinal);
+
+    private static bool IsYield(FieldInfo awaiter) => awaiter.FieldType == typeof(YieldAwaitable.YieldAwaiter);
+
+    // Returns a task, or the source of a ValueTask. Task.WaitAsync only wraps another task.
+    private static object? AwaitedBy(object? awaiter)
+    {
+        var awaited = Read(awaiter, "m_task") ?? Read(Read(awaiter, "_value"), "_obj");
+        return awaited is Task { IsCompleted: false } && Read(awaited, "_task") is Task wrapped ? wrapped : awaited;
+    }
+
     private static bool IsShared(Task task) => IsSupported && Continuation(task) is List<object?> all
         && all.Count(each => each is Action || MachineOf(each) is not null) > 1;
 
     private static object? MachineOf(object? task) => task?.GetType().GetField("StateMachine")?.GetValue(task);
 
-    private static object? Read(object? owner, string field) =>
-        owner?.GetType().GetField(field, Private)?.GetValue(owner);
+    private static object? Read(object? owner, string name)
+    {
+        var type = owner?.GetType();
+        var field = type?.GetField(name, Private) ?? type?.BaseType?.GetField(name, Private);
+        return field?.GetValue(owner);
+    }
 
-    // Reflection would be too slow here: this runs every time a client resumes.
+    // Reflection would be too slow here: this runs every time a client or service resumes.
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "m_continuationObject")]
     private static extern ref object? Continuation(Task task);
 }

@@ -14,9 +14,7 @@ internal sealed class BackgroundTasks(Simulation simulation)
         if (StateMachineOf(task) is not { } machine || IsLibraryCall(machine))
             return;
 
-        // Unless the method is a local function, a script in another assembly may have called it and kept the task.
-        var isLocalFunction = machine.Name.Contains(">g__", StringComparison.Ordinal);
-        if ((isLocalFunction || machine.Module == client.ScriptModule) && CallSites.AlwaysDiscard(machine))
+        if (IsDiscarded(task, client.ScriptModule))
         {
             var who = $"A background task of client {client.Name}";
             simulation.Guard.Fail(simulation.Guard.Diagnosis.Of(who, task.Exception!.InnerException!));
@@ -24,6 +22,17 @@ internal sealed class BackgroundTasks(Simulation simulation)
         }
 
         _faulted.Add((client, task));
+    }
+
+    /// <summary>Says whether a task is certain to come from <c>_ = WorkAsync()</c>, so that nothing can await it.</summary>
+    public static bool IsDiscarded(Task task, Module script)
+    {
+        if (StateMachineOf(task) is not { } machine)
+            return false;
+
+        // Unless the method is a local function, a script in another assembly may have called it and kept the task.
+        var isLocalFunction = machine.Name.Contains(">g__", StringComparison.Ordinal);
+        return (isLocalFunction || machine.Module == script) && CallSites.AlwaysDiscard(machine);
     }
 
     /// <summary>Warns about the exceptions that are still unobserved when a run ends.</summary>

@@ -37,7 +37,7 @@ internal sealed record BlockingCall(string? Name, string? Line)
     /// <summary>Formats the call as the end of a sentence: <c> in Task.Wait (Program.cs, line 12)</c>.</summary>
     public override string ToString() => Name is null ? "" : $" in {Name}{(Line is null ? "" : $" ({Line})")}";
 
-    private static bool IsRuntimeType(Type type) =>
+    public static bool IsRuntimeType(Type type) =>
         type.Assembly == typeof(object).Assembly || type.Assembly.GetName().Name?.StartsWith("System.", StringComparison.Ordinal) == true;
 
     private static string NameOf(MethodBase method)

@@ -1,8 +1,8 @@
 namespace Fundamentals.Simulator;
 
-/// <summary>Holds back a client's code that starts on another thread until the current event has ended.</summary>
+/// <summary>Holds back simulated code that starts on another thread until the current event has ended.</summary>
 /// <remarks>
-/// Otherwise <c>await Task.Run(…)</c> would be a race. If the pool finished before the await, the client would stay on
+/// Otherwise <c>await Task.Run(…)</c> would be a race. If the pool finished before the await, the code would stay on
 /// the simulation's thread, and the same mistake would be reported in some runs but not in others.
 /// </remarks>
 internal static class EscapeHold
@@ -10,7 +10,15 @@ internal static class EscapeHold
     private static readonly AsyncLocal<Simulation?> Owner = new(OnContextChanged);
 
     /// <summary>Applies the hold to the calling async method, and to everything that it starts.</summary>
-    public static void Follow(Simulation simulation) => Owner.Value = simulation;
+    /// <returns>The simulation whose hold applied before, if any.</returns>
+    public static Simulation? Follow(Simulation? simulation)
+    {
+        if (OperatingSystem.IsBrowser())
+            return null; // It has no other thread.
+        var previous = Owner.Value;
+        Owner.Value = simulation;
+        return previous;
+    }
 
     // The runtime calls this each time a client resumes, and ends the process if it throws.
     private static void OnContextChanged(AsyncLocalValueChangedArgs<Simulation?> change)

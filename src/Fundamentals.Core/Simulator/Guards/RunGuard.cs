@@ -35,6 +35,9 @@ internal sealed class RunGuard(Simulation simulation)
 
     public BackgroundTasks BackgroundTasks { get; } = new(simulation);
 
+    /// <summary>Gets what notices work for the thread pool. It's null without services, and in the browser.</summary>
+    public PoolWatch? Pool { get; private set; }
+
     /// <summary>Gets the messages that are watched for changes, or null once one has changed.</summary>
     public SentMessages? Sent { get; private set; } = new();
 
@@ -52,12 +55,14 @@ internal sealed class RunGuard(Simulation simulation)
         simulation.Trace.Failure = null;
         (_outer, Innermost) = (Innermost, this);
         _watched = RunWatch.Begin(simulation);
+        Pool?.Enter();
     }
 
     public void Run(ScheduledEvent next)
     {
         _underWay = next;
         next.Run();
+        Pool?.EndEvent();
         _underWay = null;
         ThrowIfFailed();
         if (simulation.EventCount % EventsBetweenInterrupts == 0)
@@ -66,6 +71,7 @@ internal sealed class RunGuard(Simulation simulation)
 
     public void Exit()
     {
+        Pool?.Exit();
         Innermost = _outer;
         _watched?.Close();
         Interlocked.CompareExchange(ref _failure, null, Blocked); // of a wait that ended by itself, too late to matter
@@ -96,6 +102,14 @@ internal sealed class RunGuard(Simulation simulation)
         List<Client> stalled = [.. simulation.Clients.Where(static client => client.HasNoSimulatedWait)];
         RequireNobodyLeft();
         return Diagnosis.OfSpentBudget(stalled);
+    }
+
+    public void OnServiceAdded()
+    {
+        if (Pool is not null || OperatingSystem.IsBrowser())
+            return;
+        PoolListener.Start();
+        Pool = new PoolWatch(simulation);
     }
 
     public void OnClientAdded() => Interlocked.Increment(ref _unfinishedClients);
@@ -133,9 +147,14 @@ internal sealed class RunGuard(Simulation simulation)
         var count = simulation.EventCount;
         for (var round = 0; round < HoldRounds; round++)
         {
-            if (SpinWait.SpinUntil(() => _underWay is null || simulation.EventCount != count || Loop.IsBlocked, HoldRound))
-                return;
+            if (SpinWait.SpinUntil(() => HasEventEnded() || Loop.IsBlocked, HoldRound))
+                break;
         }
+
+        if (!HasEventEnded())
+            Pool?.OnTaskJoined();
+
+        bool HasEventEnded() => _underWay is null || simulation.EventCount != count;
     }
 
     /// <summary>Reports the failures of background tasks, and of code that has resumed on another thread.</summary>

@@ -8,27 +8,34 @@ namespace Fundamentals.Simulator;
 /// Its code runs uninterrupted from one <c>await</c> to the next, and that's where requests and jobs take turns. A crash
 /// abandons them all where they wait, so no <c>catch</c> or <c>finally</c> block runs.
 /// </remarks>
-public sealed class Service
+public sealed class Service : Caller
 {
-    private const string Ok = "OK";
-
     private readonly ServiceHost _host;
     private readonly Dictionary<object, Handler> _handlers = []; // by the request's text or type
 
-    internal Service(ServiceHost host) => _host = host;
-
-    /// <summary>Gets the node's name.</summary>
-    public string Name => _host.Node.Name;
+    internal Service(Simulation simulation, ServiceHost host)
+        : base(simulation, host.Node.Name) => _host = host;
 
     /// <inheritdoc cref="INode.Now"/>
     public DateTimeOffset Now => _host.Node.Now;
 
-    /// <inheritdoc cref="INode.Random"/>
-    public RandomStream Random => _host.Node.Random;
+    /// <summary>Gets the node's own seeded random stream. Use it instead of <c>Random.Shared</c>.</summary>
+    public override RandomStream Random => _host.Node.Random;
 
-    internal List<Func<Task>> Jobs { get; } = [];
+    /// <summary>
+    /// Gets the node's clock, which a fault can make wrong. A pause holds its timers, and a crash cancels them.
+    /// </summary>
+    public override TimeProvider Time => field ??= new ServiceClock(this, _host.Node);
 
-    internal Func<object?>? Describe { get; private set; }
+    /// <summary>Gets whether this process has crashed, and either is still down or has been replaced.</summary>
+    internal bool IsDead => !_host.Node.IsRunning || _host.App != this;
+
+    /// <summary>Gets whether a crash has destroyed the variables of its startup.</summary>
+    internal bool HasLostMemory => IsDead && !_host.IsDurable;
+
+    internal bool IsStartingUp => _host.IsInStartup;
+
+    internal Func<object?>? ReadState { get; private set; }
 
     /// <summary>Handles the requests of one type, as in <c>app.Map(async (Pay pay) => …)</c>.</summary>
     /// <param name="handler">
@@ -36,42 +43,45 @@ public sealed class Service
     /// <see cref="UnavailableException"/>, which like an HTTP 500 doesn't say what was done before that.
     /// </param>
     public void Map<TRequest, TResponse>(Func<TRequest, Task<TResponse>> handler) =>
-        Add(typeof(TRequest), new(body => handler((TRequest)body), task => ((Task<TResponse>)task).Result));
+        Add(typeof(TRequest), Handler.OfTask<TResponse>(body => handler((TRequest)body)));
 
     /// <inheritdoc cref="Map{TRequest, TResponse}(Func{TRequest, Task{TResponse}})"/>
     public void Map<TRequest>(Func<TRequest, Task> handler) =>
-        Add(typeof(TRequest), new(body => handler((TRequest)body), _ => Ok));
+        Add(typeof(TRequest), Handler.OfTask(body => handler((TRequest)body)));
 
     /// <inheritdoc cref="Map{TRequest, TResponse}(Func{TRequest, Task{TResponse}})"/>
     public void Map<TRequest, TResponse>(Func<TRequest, TResponse> handler) =>
-        Add(typeof(TRequest), new(body => handler((TRequest)body)));
+        Add(typeof(TRequest), Handler.OfResult<TResponse>(body => handler((TRequest)body)));
 
     /// <inheritdoc cref="Map{TRequest, TResponse}(Func{TRequest, Task{TResponse}})"/>
-    public void Map<TRequest>(Action<TRequest> handler) => Map((TRequest body) => Finish(handler, body));
+    public void Map<TRequest>(Action<TRequest> handler) =>
+        Add(typeof(TRequest), Handler.OfAction(body => handler((TRequest)body)));
 
     /// <summary>Handles a request that is only a word, as in <c>app.Map("status", () => …)</c>.</summary>
     /// <param name="request">The request's exact text.</param>
     /// <param name="handler">Returns the response, which is "OK" if it returns nothing and an error if it throws.</param>
     public void Map<TResponse>(string request, Func<Task<TResponse>> handler) =>
-        Add(request, new(_ => handler(), task => ((Task<TResponse>)task).Result));
+        Add(request, Handler.OfTask<TResponse>(_ => handler()));
 
     /// <inheritdoc cref="Map{TResponse}(string, Func{Task{TResponse}})"/>
-    public void Map(string request, Func<Task> handler) => Add(request, new(_ => handler(), _ => Ok));
+    public void Map(string request, Func<Task> handler) => Add(request, Handler.OfTask(_ => handler()));
 
     /// <inheritdoc cref="Map{TResponse}(string, Func{Task{TResponse}})"/>
-    public void Map<TResponse>(string request, Func<TResponse> handler) => Add(request, new(_ => handler()));
+    public void Map<TResponse>(string request, Func<TResponse> handler) =>
+        Add(request, Handler.OfResult<TResponse>(_ => handler()));
 
     /// <inheritdoc cref="Map{TResponse}(string, Func{Task{TResponse}})"/>
-    public void Map(string request, Action handler) => Map(request, () => Finish(static run => run(), handler));
+    public void Map(string request, Action handler) => Add(request, Handler.OfAction(_ => handler()));
 
     /// <summary>Runs a job in the background after every start. Requests don't wait for it.</summary>
     /// <param name="job">The job. If it throws, only the job ends.</param>
-    public void OnStart(Func<Task> job)
-    {
-        if (_host.HasStarted)
-            _host.Reject("Call OnStart and Every in the startup. In a handler, start work with _ = WorkAsync().");
-        Jobs.Add(job);
-    }
+    public void OnStart(Func<Task> job) => _host.AddJob(period: null, Handler.OfTask(_ => job()));
+
+    /// <inheritdoc cref="OnStart(Func{Task})"/>
+    public void OnStart<TResult>(Func<TResult> job) => _host.AddJob(period: null, Handler.OfResult<TResult>(_ => job()));
+
+    /// <inheritdoc cref="OnStart(Func{Task})"/>
+    public void OnStart(Action job) => _host.AddJob(period: null, Handler.OfAction(_ => job()));
 
     /// <summary>
     /// Runs a job on a fixed schedule, like a loop around a <see cref="PeriodicTimer"/>. Runs never overlap, and one
@@ -79,56 +89,93 @@ public sealed class Service
     /// </summary>
     /// <param name="period">The time from a start to the first run, and between runs. Must be positive.</param>
     /// <param name="job">The job. If it throws, the next run still happens.</param>
-    public void Every(TimeSpan period, Func<Task> job)
-    {
-        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(period, TimeSpan.Zero);
-        OnStart(() => _host.Repeat(period, job));
-    }
+    public void Every(TimeSpan period, Func<Task> job) => Every(period, Handler.OfTask(_ => job()));
 
-    /// <summary>Sends a request once, and waits for the response. A response after the timeout is dropped.</summary>
-    /// <param name="to">The name of the node to call, which may be this one.</param>
-    /// <param name="body">The request.</param>
-    /// <param name="timeout">
-    /// How long to wait, or <see cref="Timeout.InfiniteTimeSpan"/>. Default: <see cref="SimulationOptions.CallTimeout"/>.
-    /// </param>
-    /// <exception cref="TimeoutException">No response came. The request may have taken effect, or still may.</exception>
-    /// <exception cref="UnavailableException">The other service's handler threw, or it refused.</exception>
-    public Task<T> Call<T>(string to, object body, TimeSpan? timeout = null) => _host.Call<T>(to, body, timeout);
+    /// <inheritdoc cref="Every(TimeSpan, Func{Task})"/>
+    public void Every<TResult>(TimeSpan period, Func<TResult> job) => Every(period, Handler.OfResult<TResult>(_ => job()));
 
-    /// <inheritdoc cref="Call{T}"/>
-    public Task<object> Call(string to, object body, TimeSpan? timeout = null) => Call<object>(to, body, timeout);
-
-    /// <inheritdoc cref="Client.Send"/>
-    public void Send(string to, object body) => _host.Send(to, body, request: 0);
-
-    /// <summary>Waits in virtual time. Use it instead of <c>Task.Delay</c>.</summary>
-    /// <param name="delay">How long to wait, on this node's clock. Must not be negative.</param>
-    public Task Delay(TimeSpan delay) => _host.Delay(delay);
+    /// <inheritdoc cref="Every(TimeSpan, Func{Task})"/>
+    public void Every(TimeSpan period, Action job) => Every(period, Handler.OfAction(_ => job()));
 
     /// <summary>Adds a note to the trace, like a line in a log. Diagrams show it on the node's line.</summary>
     /// <param name="note">The text of the note.</param>
-    public void Note(string note) => _host.Node.Note(note);
+    public override void Note(string note) => _host.Node.Note(note);
 
-    /// <summary>Says what diagrams show on the node's bar. Without this, it has none.</summary>
-    /// <param name="state">Returns what the service holds, or null for nothing. It must not change anything.</param>
-    public void Show(Func<object?> state) => Describe = state;
-
-    internal Handler? HandlerOf(object body) =>
-        _handlers.TryGetValue(body as string ?? (object)body.GetType(), out var exact) ? exact
-        : _handlers.FirstOrDefault(each => each.Key is Type type && type.IsInstanceOfType(body)).Value;
-
-    private static string Finish<T>(Action<T> handler, T argument)
+    /// <summary>
+    /// Says what the service holds. Diagrams show it on the node's bar, and rules read it with
+    /// <see cref="Simulation.StateOf"/>.
+    /// </summary>
+    /// <param name="state">
+    /// Returns a value, a collection, <see cref="NodeState.Replica"/> for a copy that can be stale, or null for
+    /// nothing. It must not change anything.
+    /// </param>
+    public void Show(Func<object?> state)
     {
-        handler(argument);
-        return Ok;
+        if (ReadState is not null && IsStartingUp && !Simulation.IsUnwatched)
+        {
+            Simulation.Guard.Warnings.Add($"Show {Name}",
+                $"{Name} calls Show twice, and only the last call counts. Return both values from one call.");
+        }
+
+        ReadState = state;
+        Simulation.RecordShownState();
+    }
+
+    internal Handler? HandlerOf(object body)
+    {
+        if (_handlers.TryGetValue(body as string ?? (object)body.GetType(), out var exact))
+            return exact;
+        foreach (var (request, handler) in _handlers)
+        {
+            if (request is Type baseType && baseType.IsInstanceOfType(body))
+                return handler;
+        }
+
+        return null;
+    }
+
+    internal void Reject(string advice) => _host.Reject(advice);
+
+    internal void Watch(Task work) => _host.Watch(work);
+
+    internal override bool Allows(string operation)
+    {
+        if (!Simulation.Guard.Loop.IsCurrent)
+            Reject(Escapes.OtherThread);
+        else if (Simulation.CurrentService == this)
+            return true;
+        else if (IsDead)
+            Reject("Create a service's tasks and clients in its startup. One from before a crash is still in use.");
+        else
+            Reject("Use a service only in its own handlers and jobs. To reach it from elsewhere, send it a request.");
+        return false;
+    }
+
+    internal override bool TryReject(Exception mistake)
+    {
+        Reject(mistake is InvalidCastException
+            ? $"Call with the type that the handler returns. {mistake.Message}"
+            : Diagnosis.AdviceIn(mistake) ?? mistake.Message);
+        return true;
+    }
+
+    internal override (Message Message, long Sent) Transmit(string to, object body, long request) =>
+        _host.Transmit(to, body, request);
+
+    internal override IDisposable SetAlarm(TimeSpan after, IAlarm alarm) => _host.SetAlarm(after, alarm);
+
+    internal override void OnBackgroundTaskFaulted(Task task) => _host.OnBackgroundTaskFaulted(task);
+
+    private void Every(TimeSpan period, Handler job)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(period, TimeSpan.Zero);
+        _host.AddJob(period, job);
     }
 
     private void Add(object request, Handler handler)
     {
-        if (!_handlers.TryAdd(request, handler))
-            _host.Reject($"Map each request once. {Name} has two handlers for “{(request as Type)?.Name ?? request}”.");
+        var isNew = _handlers.TryAdd(request, handler);
+        if (!isNew)
+            Reject($"Map each request once. {Name} has two handlers for “{(request as Type)?.Name ?? request}”.");
     }
-
-    /// <summary>Starts handling a request. An async handler returns a task, whose response is read once it ends.</summary>
-    internal sealed record Handler(Func<object, object?> Start, Func<Task, object?>? ReadResponse = null);
 }

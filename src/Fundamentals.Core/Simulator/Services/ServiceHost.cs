@@ -2,58 +2,67 @@ namespace Fundamentals.Simulator;
 
 /// <summary>The state machine under a <see cref="Service"/>. It turns messages and timers into completed tasks.</summary>
 /// <remarks>
-/// As in a client, the code after an <c>await</c> runs inline, within the event that completes its task. So a crash
-/// only has to forget those tasks. The host itself uses callbacks, because an async method is slow in the browser.
+/// Each start, message or timer is one step. The code after an <c>await</c> runs inline, within the step that completes
+/// its task, so a crash only has to forget those tasks.
 /// </remarks>
 internal sealed class ServiceHost(Simulation simulation, Action<Service> startup, bool isDurable)
     : IStateMachine, IHasState
 {
-    private readonly Dictionary<long, ServiceWait> _calls = [];
+    // The handlers and jobs that are suspended at an await.
     private readonly List<Task> _work = [];
 
     // The message that carried each request. It outlives a crash, so that an old response isn't taken for a request.
     private readonly Dictionary<long, long> _requests = [];
-    private Service? _app;
-    private int _waits;
-    private bool _isInStep;
+    private int _jobCount;
+    private bool _hasSetAlarm;
 
     public Node Node { get; private set; } = null!;
 
+    /// <summary>Gets the latest process, or null before the first start.</summary>
+    public Service? App { get; private set; }
+
+    public List<Job> Jobs { get; } = [];
+
     public bool IsDurable => isDurable;
 
-    /// <summary>Gets whether the startup has run since the last restart.</summary>
-    public bool HasStarted { get; private set; }
+    public bool IsInStartup { get; private set; }
 
-    public bool HasState => _app?.Describe is not null;
+    public bool HasState => App?.ReadState is not null;
+
+    /// <summary>Gets whether a handler or a job's run is in progress.</summary>
+    public bool IsBusy => _work.Count > 0;
 
     /// <summary>Gets whether it has only ever responded at once, so that a crash has no work to interrupt.</summary>
-    public bool IsPassive { get; private set; } = true;
+    public bool IsPassive => !_hasSetAlarm && _requests.Count == 0 && App?.LastWait is null;
 
-    /// <summary>Gets its first exception, apart from failed calls. It may be a slip in the model.</summary>
-    public Exception? Surprise { get; private set; }
+    /// <summary>Gets its first exception of each type, apart from failed calls. They may be slips in the model.</summary>
+    public List<Exception> Errors { get; } = [];
 
-    public NodeState DescribeState() => new(_app!.Describe!()?.ToString());
+    public Exception? Surprise => Errors.FirstOrDefault();
+
+    public NodeState DescribeState() => ShownState.Of(App!.ReadState!());
 
     public void Start(INode node)
     {
-        (Node, _waits, HasStarted, _isInStep) = ((Node)node, 0, false, true);
-        _calls.Clear();
-        _work.Clear();
-        if (_app is null || !isDurable)
-            startup(_app = new Service(this));
-        HasStarted = true;
-        foreach (var job in _app.Jobs.ToArray())
-            Serve(ServiceWait.Job, HandlerOf(job));
+        Node = (Node)node;
+        var needsStartup = App is null || !isDurable;
+        if (needsStartup)
+            App = new Service(simulation, this);
+        BeginStep();
+        if (needsStartup)
+            RunStartup();
+        for (var i = 0; i < _jobCount; i++)
+            Jobs[i].Start();
         EndStep();
     }
 
     public void Receive(INode node, Message message)
     {
-        _isInStep = true;
-        if (_calls.TryGetValue(message.Request, out var call) && call.Request!.Id != message.Id)
-            call.End(message);
-        else if (_app!.HandlerOf(message.Body) is { } handler)
-            Serve(message, handler);
+        BeginStep();
+        if (IsResponse(message))
+            App!.Calls[message.Request].Receive(message.Body);
+        else if (App!.HandlerOf(message.Body) is { } handler)
+            Run(handler, message, job: null);
         else
             Reject($"Add a handler with Map. {node.Name} has none for “{message.Body}” from {message.From}.");
         EndStep();
@@ -61,185 +70,163 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
 
     public void TimerFired(INode node, object timer)
     {
-        _isInStep = true;
-        ((ServiceWait)timer).End(null);
+        BeginStep();
+        ((IAlarm)timer).Ring();
         EndStep();
     }
 
+    /// <summary>Does what a crash does to async code: it never resumes.</summary>
+    public void AbandonWork()
+    {
+        App?.AbandonWaits();
+        _work.Clear();
+    }
+
     /// <summary>Says whether a message responds to a call that has timed out, or that a crash has abandoned.</summary>
-    public bool IsLate(Message message) =>
-        _requests.TryGetValue(message.Request, out var id) && id != message.Id && !_calls.ContainsKey(message.Request);
+    public bool IsLate(Message message) => IsResponse(message) && !App!.Calls.ContainsKey(message.Request);
 
-    public Task<T> Call<T>(string to, object body, TimeSpan? timeout)
+    public void AddJob(TimeSpan? period, Handler handler)
     {
-        var (call, timer) = (new TaskCompletionSource<T>(), default(IDisposable));
-        if (Send(to, body, Node.NewRequest()) is not var (request, sent))
-            return call.Task;
-        _requests.Add(request.Request, request.Id);
-        var wait = _calls[request.Request] = new ServiceWait(request, sent, End);
-        timer = Begin(wait, timeout ?? simulation.Options.CallTimeout);
-        return call.Task;
-
-        void End(Message? response)
+        if (!IsInStartup)
         {
-            _waits--;
-            _calls.Remove(request.Request);
-            timer?.Dispose();
-            var error = response is null
-                ? new TimeoutException($"{to} didn't respond to {request.From} in time. The outcome is unknown.")
-                : Responses.ErrorIn<T>(request, response.Body);
-            if (error is null)
-                call.SetResult(Responses.ValueOf<T>(response!.Body));
-            else if (error is InvalidCastException)
-                Reject($"Call with the type that the handler returns. {error.Message}");
-            else
-                call.SetException(error);
-            _ = call.Task.Exception; // A caller may abandon a call, for example once it has a quorum.
+            Reject("Call OnStart and Every in the startup. In a handler, start work with _ = WorkAsync().");
+            return;
         }
+
+        // After a restart, the startup adds the same jobs again.
+        if (_jobCount == Jobs.Count)
+            Jobs.Add(new Job(simulation, this));
+        Jobs[_jobCount].Period = period;
+        Jobs[_jobCount].Handler = handler;
+        _jobCount++;
     }
 
-    public Task Delay(TimeSpan delay)
+    /// <summary>Runs the code of either a request or a job, until it ends or first has to wait.</summary>
+    public void Run(Handler handler, Message? request, Job? job)
     {
-        var wait = new TaskCompletionSource();
-        if (RequireStep())
-            Begin(new ServiceWait(request: null, simulation.Trace.Current, End), delay);
-        return wait.Task;
-
-        void End(Message? none)
-        {
-            _waits--;
-            wait.SetResult();
-        }
-    }
-
-    /// <summary>Starts a job's schedule, which needs no task between the job's runs.</summary>
-    public Task Repeat(TimeSpan period, Func<Task> job)
-    {
-        var (start, tick, handler) = (simulation.Now.Ticks, 1L, HandlerOf(job));
-        Action? waitForTick = null;
-        var timer = new ServiceWait(request: null, cause: 0, _ =>
-        {
-            tick = 1 + Math.Max(tick, (simulation.Now.Ticks - start) / period.Ticks);
-            Serve(ServiceWait.Job, handler, then: waitForTick);
-        });
-        waitForTick = () => Node.SetTimer(new(Math.Max(0, start + (tick * period.Ticks) - simulation.Now.Ticks)), timer);
-        waitForTick();
-        IsPassive = false;
-        return Task.CompletedTask;
-    }
-
-    /// <summary>Returns the message and the ID of its event, or null if sending it is a mistake.</summary>
-    public (Message Message, long Sent)? Send(string to, object body, long request)
-    {
-        if (!RequireStep())
-            return null;
+        object? result;
         try
         {
-            Message.RequireBody(body);
-            return simulation.Network.Send(Node.Endpoint, to, body, request);
+            result = handler.Start(request?.Body ?? job!);
         }
-        catch (ArgumentException error)
+        catch (Exception error)
         {
-            Reject(Diagnosis.AdviceIn(error) ?? error.Message);
-            return null;
+            Fail(request, job, error);
+            return;
         }
+
+        if (handler.ReadResponse is null || result is not Task work)
+            Succeed(request, job, result);
+        else if (work.IsCompleted)
+            Finish(work, handler, request, job);
+        else
+            FinishLater(work, handler, request, job);
+    }
+
+    /// <summary>Checks a task for unsupported awaits, as if it were a handler.</summary>
+    public void Watch(Task work) => Run(Handler.OfTask(_ => work), request: null, job: null);
+
+    public (Message Message, long Sent) Transmit(string to, object body, long request)
+    {
+        var transmitted = simulation.Network.Send(Node.Endpoint, to, body, request);
+        if (request != 0)
+            _requests.Add(request, transmitted.Message.Id);
+        return transmitted;
+    }
+
+    public IDisposable SetAlarm(TimeSpan after, IAlarm alarm)
+    {
+        _hasSetAlarm = true;
+        return Node.SetTimer(after, alarm);
+    }
+
+    public void OnBackgroundTaskFaulted(Task task)
+    {
+        var error = task.Exception!.InnerException!;
+        if (!IsFailedCall(error) && BackgroundTasks.IsDiscarded(task, startup.Method.Module))
+            Report(error);
     }
 
     /// <summary>Ends the run after this step, so that neither a catch block nor an error response hides why.</summary>
     public void Reject(string advice) => simulation.Guard.Fail(simulation.Guard.Diagnosis.OfMistake(advice, Node.Who));
 
-    private static Service.Handler HandlerOf(Func<Task> job) => new(_ => job(), static _ => null);
+    private static bool IsFailedCall(Exception error) => Responses.DescribeFailedCall(error) is not null;
 
-    private IDisposable? Begin(ServiceWait wait, TimeSpan limit)
+    // A service that calls itself receives both the request and the response.
+    private bool IsResponse(Message message) =>
+        _requests.TryGetValue(message.Request, out var requestMessage) && requestMessage != message.Id;
+
+    private void RunStartup()
     {
-        var timer = limit == Timeout.InfiniteTimeSpan ? null : Node.SetTimer(limit, wait);
-        (_waits, IsPassive) = (_waits + 1, false);
-        return timer;
+        _jobCount = 0;
+        IsInStartup = true;
+        startup(App!);
+        IsInStartup = false;
     }
 
-    private void Serve(Message request, Service.Handler handler, Action? then = null)
+    // This uses a callback, because an async method is slow in the browser.
+    private void FinishLater(Task work, Handler handler, Message? request, Job? job)
     {
-        object? result;
-        try
+        var app = App!;
+        _work.Add(work);
+        work.GetAwaiter().UnsafeOnCompleted(() =>
         {
-            result = handler.Start(request.Body);
-        }
-        catch (Exception error)
-        {
-            result = Report(error);
-        }
-
-        if (handler.ReadResponse is not null && result is Task { IsCompleted: false } work)
-        {
-            _work.Add(work);
-            work.GetAwaiter().UnsafeOnCompleted(Respond);
-            return;
-        }
-
-        Respond();
-
-        void Respond()
-        {
-            if (!RequireStep())
+            if (!app.Allows("Responding"))
                 return;
-            if (handler.ReadResponse is { } read && result is Task task)
-            {
-                _work.Remove(task);
-                result = task.IsCompletedSuccessfully ? read(task)
-                    : Report(task.Exception?.InnerException ?? new TaskCanceledException(task));
-            }
-
-            if (request.Request != 0)
-                Send(request.From, Responses.Of(result), request.Request);
-            then?.Invoke();
-        }
+            _work.Remove(work);
+            Finish(work, handler, request, job);
+        });
     }
 
-    private Refusal Report(Exception error)
+    private void Finish(Task work, Handler handler, Message? request, Job? job)
     {
-        if (error is not (TimeoutException or UnavailableException) && RequireStep())
-        {
-            Surprise ??= error;
-            Node.Note($"throws {error.GetType().Name}");
-        }
-
-        return new Refusal(error.Message, HadNoEffect: false);
+        if (work.IsCompletedSuccessfully)
+            Succeed(request, job, handler.ReadResponse!(work));
+        else
+            Fail(request, job, work.Exception?.InnerException ?? new TaskCanceledException(work));
     }
 
-    private bool RequireStep()
+    private void Succeed(Message? request, Job? job, object? result)
     {
-        if (_isInStep && simulation.Guard.Loop.IsCurrent)
-            return true;
-        Reject("Wait only with the service's own Call and Delay, and use a service only in its own handlers and jobs.");
-        return false;
+        Respond(request, result);
+        job?.OnEnded(error: null);
     }
+
+    private void Fail(Message? request, Job? job, Exception error)
+    {
+        if (!IsFailedCall(error))
+            Report(error);
+        Respond(request, new Refusal(error.Message, HadNoEffect: false));
+        job?.OnEnded(error);
+    }
+
+    private void Respond(Message? request, object? result)
+    {
+        if (request is { Request: not 0 })
+            simulation.Network.Send(Node.Endpoint, request.From, Responses.Of(result), request.Request);
+    }
+
+    private void Report(Exception error)
+    {
+        Node.Note($"throws {error.GetType().Name}");
+        if (!Errors.Exists(known => known.GetType() == error.GetType()))
+            Errors.Add(error);
+    }
+
+    private void BeginStep() => simulation.CurrentService = App;
 
     private void EndStep()
     {
-        _isInStep = false;
+        simulation.CurrentService = null;
 
-        // Work without a call or delay of its own is either waiting for other work, or has left the simulation.
-        var unexplained = _work.Count > _waits ? _work.ConvertAll(AwaitChain.AdviceIfOutside) : null;
-        if (unexplained?.Find(static each => each is not null) is { } advice)
+        // Looking at what each task awaits is slow, and unnecessary while they all have a call or delay to wait for.
+        var pool = simulation.Guard.Pool;
+        var mayHaveLeft = _work.Count > App!.Waits.Count || pool is { HasHeard: true };
+        if (!mayHaveLeft)
+            return;
+        var queuedWork = pool?.TakeAdvice();
+        var awaitedWork = _work.Select(AwaitChain.AdviceIfOutside).OfType<string>().FirstOrDefault();
+        if ((awaitedWork ?? queuedWork) is { } advice)
             Reject(advice);
     }
-}
-
-/// <summary>A service's pending call or delay, which is also its timer.</summary>
-/// <param name="request">The call's request, or null for a delay.</param>
-/// <param name="cause">The ID of the trace event that began it.</param>
-/// <param name="end">Resumes the service with the response, or with null when the time is up.</param>
-internal sealed class ServiceWait(Message? request, long cause, Action<Message?> end)
-{
-    /// <summary>A job is handled like a one-way request.</summary>
-    public static readonly Message Job = new(0, "", "", "job");
-
-    public Message? Request => request;
-
-    public Action<Message?> End => end;
-
-    /// <summary>Records that its time is up, as a client's timeout would be.</summary>
-    public long Trace(Trace trace, TimeSpan now, string node) => request is null
-        ? trace.Add(now, TraceKind.Timer, node, detail: "delay", cause: cause)
-        : trace.Add(now, TraceKind.Timeout, node, request, cause: cause);
 }

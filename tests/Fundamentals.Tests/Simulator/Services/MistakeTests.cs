@@ -92,7 +92,7 @@ public sealed class MistakeTests
             app.OnStart(async () => await shared);
         })));
 
-        Assert.StartsWith("Await a shared task as Task.WhenAny", error.Message);
+        Assert.StartsWith("Replace the shared task with app.Share", error.Message);
     }
 
     [Fact]

@@ -1,0 +1,96 @@
+namespace Fundamentals.Simulator;
+
+/// <summary>
+/// Something that a user or service awaits. It ends in an event of its own, never from inside other simulated code, and
+/// the code after the <c>await</c> runs inline, within that event.
+/// </summary>
+internal abstract class Wait(Caller caller) : IAlarm
+{
+    private IDisposable? _timer;
+    private CancellationTokenRegistration _registration;
+    private CancellationToken _canceledBy;
+    private long _cause;
+
+    public Caller Caller { get; } = caller;
+
+    /// <summary>Gets the task that the caller awaits.</summary>
+    public abstract Task Task { get; }
+
+    /// <summary>Gets a description that completes the phrase "waits for …".</summary>
+    public abstract string What { get; }
+
+    public bool IsClosed { get; private set; }
+
+    public void Begin(TimeSpan limit, CancellationToken token)
+    {
+        Caller.Waits.Add(this);
+        Caller.LastWait = this;
+        if (limit != Timeout.InfiniteTimeSpan)
+            RingAfter(limit);
+        if (token.CanBeCanceled)
+            _registration = token.UnsafeRegister(static (wait, token) => ((Wait)wait!).OnCanceled(token), this);
+    }
+
+    public virtual long Record(Trace trace, TimeSpan now, string name) =>
+        trace.Add(now, TraceKind.Timer, name, detail: IAlarm.TimerName, cause: _cause);
+
+    /// <summary>Ends the wait, and runs the code that awaits it.</summary>
+    public void Ring()
+    {
+        Close();
+
+        // Completing a task erases its continuations, so look at them first.
+        var root = AwaitChain.RootOf(Task, out var isShared);
+        if (isShared && Caller is Service service)
+            service.Reject(Escapes.SharedTask);
+        else if (_canceledBy.IsCancellationRequested)
+            Cancel(_canceledBy);
+        else
+            Complete();
+
+        if (root is { IsFaulted: true })
+            Caller.OnBackgroundTaskFaulted(root);
+    }
+
+    /// <summary>Stops waiting, without completing the task.</summary>
+    public virtual void Close()
+    {
+        IsClosed = true;
+        _timer?.Dispose();
+        _registration.Dispose();
+        Caller.Waits.Remove(this);
+    }
+
+    protected abstract void Complete();
+
+    protected abstract void Cancel(CancellationToken token);
+
+    protected void RingAfter(TimeSpan delay)
+    {
+        _cause = Caller.Simulation.Trace.Current;
+        _timer = Caller.SetAlarm(delay, this);
+    }
+
+    private void OnCanceled(CancellationToken token)
+    {
+        if (!Caller.Simulation.Guard.Loop.IsCurrent && !Caller.Allows("Cancelling"))
+            return;
+        Caller.SetAlarm(TimeSpan.Zero, new Cancellation(this, token, Caller.Simulation.Trace.Current));
+    }
+
+    // A response or timeout that is already due comes first, and then the cancellation has nothing left to do.
+    private sealed class Cancellation(Wait wait, CancellationToken token, long cause) : IAlarm
+    {
+        public long Record(Trace trace, TimeSpan now, string name) => wait is CallWait { IsClosed: false } call
+            ? trace.Add(now, TraceKind.Timeout, name, call.Request, detail: "canceled", cause: call.Sent)
+            : trace.Add(now, TraceKind.Timer, name, detail: IAlarm.TimerName, cause: cause);
+
+        public void Ring()
+        {
+            if (wait.IsClosed)
+                return;
+            wait._canceledBy = token;
+            wait.Ring();
+        }
+    }
+}
