@@ -9,38 +9,40 @@ internal static class Hazards
     private const string Task = "System.Threading.Tasks.Task";
     private const string Thread = "System.Threading.Thread";
     private const string TokenSource = "System.Threading.CancellationTokenSource";
+    private const string HttpClient = "System.Net.Http.HttpClient";
     private const string Stopwatch = "System.Diagnostics.Stopwatch";
 
     private static readonly Hazard[] WallClock =
     [
-        new(Rules.WallClock, "await client.Delay(duration) or node.SetTimer",
+        new(Rules.WallClock, "the Delay of the service or user, or node.SetTimer",
             Static(Task, "Delay").Unless(TakesClock),
             Static(Thread, "Sleep"),
             New("System.Threading.PeriodicTimer").Unless(TakesClock)),
-        new(Rules.WallClock, "new CancellationTokenSource(timeout, sim)",
+        new(Rules.WallClock, "new CancellationTokenSource(timeout, app.Time), or with sim",
             New(TokenSource).Unless(use => TakesNothing(use) || TakesClock(use)),
             Instance(TokenSource, "CancelAfter").Unless(SourceMayHaveClock)),
-        new(Rules.WallClock, "await task.WaitAsync(timeout, sim)",
+        new(Rules.WallClock, "await task.WaitAsync(timeout, app.Time), or with sim",
             Instance(Task, "Wait", "WaitAsync").Unless(use => !TakesTimeout(use) || TakesClock(use))),
-        new(Rules.WallClock, "sim.CreateTimer or node.SetTimer",
+        new(Rules.WallClock, "app.Every, sim.CreateTimer or node.SetTimer",
             New("System.Threading.Timer"),
             New("System.Timers.Timer")),
-        new(Rules.WallClock, "sim.GetUtcNow() or node.Now",
+        new(Rules.WallClock, "app.Now, node.Now or sim.GetUtcNow()",
             Static("System.DateTime", "Now", "UtcNow", "Today"),
             Static("System.DateTimeOffset", "Now", "UtcNow")),
-        new(Rules.WallClock, "the difference between two readings of client.Now or node.Now",
+        new(Rules.WallClock, "the GetTimestamp and GetElapsedTime of app.Time or sim",
             Instance(Stopwatch, "Elapsed", "ElapsedMilliseconds", "ElapsedTicks"),
             Static(Stopwatch, "GetTimestamp", "GetElapsedTime"),
             Static("System.Environment", "TickCount", "TickCount64")),
-        new(Rules.WallClock, "sim, which is a TimeProvider",
+        new(Rules.WallClock, "app.Time or sim, which are TimeProviders",
             Static("System.TimeProvider", "System").Unless(IsFallback)),
-        new(Rules.WallClock, "client.Resilience(), or set the builder's TimeProvider to sim",
+        new(Rules.WallClock, "the Resilience() of the service or user",
             New("Polly.ResiliencePipelineBuilder").Unless(use => SetsNearby(use, "TimeProvider"))),
-        new(Rules.WallClock, "client.Http()",
-            New("System.Net.Http.HttpClient").Unless(use => !TakesNothing(use))),
+        new(Rules.WallClock, "the Http(timeout) of the service or user",
+            New(HttpClient).Unless(use => !TakesNothing(use)),
+            Instance(HttpClient, "Timeout").Unless(use => !SetsFiniteTimeout(use) || ConfiguresFactory(use))),
         new(Rules.WallClock, "sim.CreateMemoryCache()",
             New("Microsoft.Extensions.Caching.Memory.MemoryCache").Unless(use => SetsNearby(use, "Clock"))),
-        new(Rules.WallClock, "a token bucket that refills from client.Now or node.Now",
+        new(Rules.WallClock, "a token bucket that refills from the Now of the service, user or node",
             New("System.Threading.RateLimiting.TokenBucketRateLimiter"),
             New("System.Threading.RateLimiting.FixedWindowRateLimiter"),
             New("System.Threading.RateLimiting.SlidingWindowRateLimiter")),
@@ -48,13 +50,13 @@ internal static class Hazards
 
     private static readonly Hazard[] Unseeded =
     [
-        new(Rules.Unseeded, "client.Random, node.Random or sim.Random(\"name\")",
+        new(Rules.Unseeded, "the Random of the service, user or node, or sim.Random(\"name\")",
             Static("System.Random", "Shared"),
             New("System.Random").Unless(use => !TakesNothing(use)),
             Static("System.Security.Cryptography.RandomNumberGenerator",
                 "Create", "Fill", "GetBytes", "GetHexString", "GetInt32", "GetItems", "GetString", "Shuffle"),
             Instance("System.Linq.Enumerable", "Shuffle")),
-        new(Rules.Unseeded, "a counter, or an ID drawn from client.Random or node.Random",
+        new(Rules.Unseeded, "a counter, or an ID drawn from the Random of the service, user or node",
             Static("System.Guid", "NewGuid", "CreateVersion7")),
         new(Rules.Unseeded, "a stable hash such as XxHash32.HashToUInt32(bytes)",
             Instance("System.String", "GetHashCode").Unless(ImplementsGetHashCode),
@@ -70,20 +72,28 @@ internal static class Hazards
     private static readonly Hazard[] OtherThread =
     [
         new(Rules.OtherThread, "a direct call or await, or _ = LoopAsync() for background work",
-            Static(Task, "Run", "Factory", "Yield"),
+            Static(Task, "Run", "Factory"),
             Instance(Task, "ContinueWith").Unless(use => Mentions(use.Statement, "ExecuteSynchronously")),
-            Static("System.Threading.Tasks.Parallel", "For", "ForAsync", "ForEach", "ForEachAsync", "Invoke"),
             Static("System.Threading.ThreadPool", "QueueUserWorkItem"),
             New(Thread)),
+        new(Rules.OtherThread, "the Delay(TimeSpan.Zero) of the service or user",
+            Static(Task, "Yield")),
+        new(Rules.OtherThread, "a loop or Task.WhenAll",
+            Static("System.Threading.Tasks.Parallel", "For", "ForAsync", "ForEach", "ForEachAsync", "Invoke")),
         new(Rules.OtherThread, "Task.WhenAny in a loop",
             Static(Task, "WhenEach")),
         new(Rules.OtherThread, "Cancel",
             Instance(TokenSource, "CancelAsync")),
-        new(Rules.OtherThread, "a Queue and a TaskCompletionSource with default options",
-            Instance("System.Threading.SemaphoreSlim", "WaitAsync").Unless(OnlyPolls),
+        new(Rules.OtherThread, "the Lock of the service or user, as in using (await app.Lock(key))",
+            Instance("System.Threading.SemaphoreSlim", "WaitAsync").Unless(OnlyPolls)),
+        new(Rules.OtherThread, "a Channel with AllowSynchronousContinuations, and await it without a token",
             Static("System.Threading.Channels.Channel", "CreateBounded", "CreateUnbounded")
-                .Unless(use => SetsNearby(use, "AllowSynchronousContinuations")),
+                .Unless(use => SetsNearby(use, "AllowSynchronousContinuations"))),
+        new(Rules.OtherThread, "a TaskCompletionSource with default options",
             Static("System.Threading.Tasks.TaskCreationOptions", "RunContinuationsAsynchronously")),
+        new(Rules.OtherThread, "the Resilience() of the service or user",
+            Instance("Polly.CircuitBreakerResiliencePipelineBuilderExtensions", "AddCircuitBreaker")
+                .Unless(use => !SetsBreakerCallback(use))),
         new(Rules.OtherThread, "await pipeline.ExecuteAsync(…)",
             Instance("Polly.ResiliencePipeline", "Execute")),
     ];
@@ -123,6 +133,18 @@ internal static class Hazards
     private static bool OnlyPolls(Reference use) =>
         use.Expression.Parent is InvocationExpressionSyntax call
         && call.ArgumentList.Arguments.FirstOrDefault()?.Expression.ToString() is "0" or "TimeSpan.Zero";
+
+    private static bool SetsFiniteTimeout(Reference use) =>
+        use.Expression.Parent is AssignmentExpressionSyntax assignment
+        && assignment.Left == use.Expression
+        && !Mentions(assignment.Right, "InfiniteTimeSpan");
+
+    // AddSimulation moves the timeout of a factory's client to virtual time.
+    private static bool ConfiguresFactory(Reference use) => use.Node.Ancestors().OfType<InvocationExpressionSyntax>()
+        .Any(call => Mentions(call.Expression, "AddHttpClient") || Mentions(call.Expression, "ConfigureHttpClient"));
+
+    private static bool SetsBreakerCallback(Reference use) =>
+        SetsNearby(use, "OnOpened") || SetsNearby(use, "OnClosed") || SetsNearby(use, "OnHalfOpened");
 
     // `clock ?? TimeProvider.System` is the usual way to let a test supply the clock.
     private static bool IsFallback(Reference use) =>

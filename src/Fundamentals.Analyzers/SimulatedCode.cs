@@ -18,8 +18,7 @@ internal static class SimulatedCode
     // These only work during a run, so a function that takes one is simulated.
     private static readonly string[] ScriptParameters =
     [
-        "Fundamentals.Simulator.Client", "Fundamentals.Simulator.INode", "Fundamentals.Histories.ServiceClient",
-        "Fundamentals.Simulator.Service",
+        "Fundamentals.Simulator.Caller", "Fundamentals.Simulator.INode", "Fundamentals.Histories.ServiceClient",
     ];
 
     // The simulation runs the callbacks that are passed to these.
@@ -33,7 +32,7 @@ internal static class SimulatedCode
 
     public static bool IsNodeMember(ISymbol member) => !member.IsStatic && IsNode(member.ContainingType);
 
-    /// <summary>Tells whether a function takes a client or node, and isn't the one that runs the simulation.</summary>
+    /// <summary>Tells whether a function takes a caller or node, and isn't the one that runs the simulation.</summary>
     public static bool IsScript(ISymbol? function, SyntaxNode declaration, SemanticModel model) =>
         function is IMethodSymbol method
         && method.Parameters.Any(parameter => IsAnyOf(parameter.Type, ScriptParameters))

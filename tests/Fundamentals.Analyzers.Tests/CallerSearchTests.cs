@@ -24,7 +24,7 @@ public sealed class CallerSearchTests
 
         Assert.Equal(
             "DateTime.UtcNow (reached through Receipt) runs on the wall clock, not on virtual time, so the results "
-            + "may be wrong. In a simulation, use sim.GetUtcNow() or node.Now.",
+            + "may be wrong. In a simulation, use app.Now, node.Now or sim.GetUtcNow().",
             Assert.Single(warnings).GetMessage());
     }
 

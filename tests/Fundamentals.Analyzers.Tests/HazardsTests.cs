@@ -20,6 +20,7 @@ public sealed class HazardsTests
     [InlineData("await Task.Delay(1.Seconds, «TimeProvider.System»);")]
     [InlineData("«new ResiliencePipelineBuilder()».Build(); «new ResiliencePipelineBuilder<int>()».Build();")]
     [InlineData("«new HttpClient()»;")]
+    [InlineData("new HttpClient(new HttpClientHandler()) { «Timeout» = 1.Seconds }; ann.Http().«Timeout» = 1.Seconds;")]
     [InlineData("«new MemoryCache(new MemoryCacheOptions())»;")]
     [InlineData("«new TokenBucketRateLimiter(new())»;")]
     [InlineData("«new FixedWindowRateLimiter(null)»; «new SlidingWindowRateLimiter(null)»;")]
@@ -47,6 +48,7 @@ public sealed class HazardsTests
     [InlineData("await new SemaphoreSlim(1).«WaitAsync»(); «Channel.CreateUnbounded<int>»();")]
     [InlineData("new TaskCompletionSource(«TaskCreationOptions.RunContinuationsAsynchronously»);")]
     [InlineData("ann.Resilience().Build().«Execute»(() => 1);")]
+    [InlineData("new ResiliencePipelineBuilder { TimeProvider = sim }.«AddCircuitBreaker»(new() { OnOpened = _ => default });")]
     public void Analyze_OtherThread_Warns(string script) => AssertWarns("SIM003", script);
 
     [Theory]
@@ -67,7 +69,13 @@ public sealed class HazardsTests
     [InlineData("foreach (var item in new ConcurrentDictionary<string, int>().Keys.Order()) { }")]
     [InlineData("ann.Note(nameof(DateTime.UtcNow) + 7.GetHashCode());")]
     [InlineData("_ = new { Id = 7 }.GetHashCode() + ImmutableHashSet.Create(\"a\").Order().First().Length;")]
+    [InlineData("var http = ann.Http(); http.Timeout = Timeout.InfiniteTimeSpan; _ = http.Timeout;")]
+    [InlineData("void AddHttpClient(Action<HttpClient> configure) { } AddHttpClient(http => http.Timeout = 1.Seconds);")]
+    [InlineData("ann.Resilience().AddCircuitBreaker(new() { OnOpened = _ => default }); using (await ann.Lock(1)) { }")]
     public void Analyze_ReplacementOrHarmlessUse_IsSilent(string script) => AssertCells(InClient(script));
+
+    [Fact]
+    public void Analyze_HelperThatTakesACaller_Warns() => AssertCells("Task BackOff(Caller caller) => «Task.Delay»(200);");
 
     [Fact]
     public void Analyze_HashCodeThatImplementsGetHashCode_IsSilent() => AssertCells(

@@ -12,6 +12,7 @@ internal sealed class SharedLoad<T>(Simulation simulation, Func<T, ValueTask<T>>
 {
     private readonly List<TaskCompletionSource> _waiters = [];
     private readonly CancellationTokenSource _abandoned = new();
+    private readonly TimeProvider _clock = simulation.CurrentService?.Time ?? simulation;
     private Task<T>? _outcome;
 
     public void Start(Func<CancellationToken, ValueTask<T>> factory)
@@ -65,5 +66,7 @@ internal sealed class SharedLoad<T>(Simulation simulation, Func<T, ValueTask<T>>
         waiter.SetCanceled(token);
     }
 
-    private void Schedule(Action action) => simulation.At(simulation.Now, action);
+    // A service's callers have to resume in a step of that service, which its timer is.
+    private void Schedule(Action action) =>
+        _clock.CreateTimer(_ => action(), state: null, TimeSpan.Zero, Timeout.InfiniteTimeSpan);
 }

@@ -1,13 +1,15 @@
 using System.Collections.Immutable;
 using System.Diagnostics;
+using System.Net;
 using System.Net.Sockets;
+using Fundamentals.Histories;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
 
 /// <summary>
 /// Sends HttpClient's requests over the simulated network; host names are node names. Use it behind delegating handlers of
-/// your own, in an HttpClient whose Timeout is infinite; otherwise take <see cref="HttpExtensions.Http"/>.
+/// your own, in an HttpClient whose Timeout is infinite; otherwise take <c>app.Http()</c>.
 /// </summary>
 /// <remarks>
 /// What can go wrong looks as it does with real sockets. No answer in time: TaskCanceledException around a TimeoutException,
@@ -15,23 +17,26 @@ namespace Fundamentals.Integrations;
 /// HttpRequestError.ConnectionError around a SocketException, ConnectionRefused, one round trip later. A host that is no
 /// node: HttpRequestException with HttpRequestError.NameResolutionError, at once. A crashed or cut-off node does not refuse:
 /// it says nothing, as a machine without power. The current Activity travels as the traceparent header.
+/// A service whose handler throws responds with a 500. An https address works like an http one, without TLS.
 /// </remarks>
-public sealed class SimulatedHttpHandler : HttpMessageHandler
+public sealed partial class SimulatedHttpHandler : HttpMessageHandler
 {
     private const string TraceParent = "traceparent";
+    private const int DefaultPort = 80;
 
-    private readonly Client _client;
+    private readonly Caller _caller;
     private readonly TimeSpan _timeout;
 
     /// <summary>Makes a handler.</summary>
-    /// <param name="client">Whose script uses it.</param>
-    /// <param name="timeout">How long a request may take, in virtual time; positive. By default <see cref="SimulationOptions.CallTimeout"/>.</param>
-    public SimulatedHttpHandler(Client client, TimeSpan? timeout = null)
+    /// <param name="caller">The user or service that sends the requests.</param>
+    /// <param name="timeout">How long a request may take, in virtual time; positive or infinite. By default <see cref="SimulationOptions.CallTimeout"/>.</param>
+    public SimulatedHttpHandler(Caller caller, TimeSpan? timeout = null)
     {
-        ArgumentNullException.ThrowIfNull(client);
-        _client = client;
-        _timeout = timeout ?? client.Simulation.Options.CallTimeout;
-        ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(_timeout, TimeSpan.Zero, nameof(timeout));
+        ArgumentNullException.ThrowIfNull(caller);
+        _caller = caller;
+        _timeout = timeout ?? caller.Simulation.Options.CallTimeout;
+        if (_timeout != Timeout.InfiniteTimeSpan)
+            ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(_timeout, TimeSpan.Zero, nameof(timeout));
     }
 
     /// <summary>Gets or sets what tells the Timeout of the HttpClient in front, where that is known.</summary>
@@ -46,28 +51,48 @@ public sealed class SimulatedHttpHandler : HttpMessageHandler
     {
         ArgumentNullException.ThrowIfNull(request);
         if (RealTimeout is { } timeout && timeout() != Timeout.InfiniteTimeSpan)
-            throw new LeftSimulationException("HttpClient.Timeout was set, and it runs on the wall clock. Leave it infinite and use client.Http(timeout: …), which runs on virtual time.");
+        {
+            throw Mistake(new LeftSimulationException("HttpClient.Timeout was set, and it runs on the wall clock. "
+                + "Leave it infinite and use Http(timeout: …), which runs on virtual time."));
+        }
+
         var host = Resolve(request.RequestUri);
         var call = await Read(request, cancellationToken);
         try
         {
-            var reply = await _client.Call<object>(host, call, _timeout, cancellationToken);
+            var reply = await _caller.Call<object>(host, call, _timeout, cancellationToken);
             return Respond(request, host, reply);
+        }
+        catch (UnavailableException error)
+        {
+            var status = error.HadNoEffect ? HttpStatusCode.ServiceUnavailable : HttpStatusCode.InternalServerError;
+            return Respond(request, host, HttpReply.OfText(error.Message, (int)status));
         }
         catch (TimeoutException late)
         {
-            throw new TaskCanceledException($"{host} did not answer {call} of {_client.Name} within {_timeout.TotalMilliseconds} ms of virtual time.", late, CancellationToken.None);
+            throw new TaskCanceledException($"{host} did not answer {call} of {_caller.Name} within {_timeout.TotalMilliseconds} ms of virtual time.", late, CancellationToken.None);
         }
+    }
+
+    // In a service this ends the run, because a retry or an error response would hide it.
+    private Exception Mistake(Exception error)
+    {
+        if (error is HttpRequestException)
+            error.Data[nameof(Diagnosis.AdviceIn)] = error.Message; // Otherwise it would pass for a failed call.
+        _caller.TryReject(error);
+        return error;
     }
 
     private string Resolve(Uri? uri)
     {
-        if (uri is not { IsAbsoluteUri: true, Scheme: "http" })
-            throw new NotSupportedException($"'{uri}' is not an http:// address. The simulated network has no TLS; write http://node/path.");
+        if (uri is not { IsAbsoluteUri: true, Scheme: "http" or "https" })
+            throw Mistake(new NotSupportedException($"'{uri}' is not an HTTP address. Write http://node/path."));
 
         // Uri writes host names in lower case.
-        return _client.Simulation.Network.Names.FirstOrDefault(name => name.Equals(uri.Host, StringComparison.OrdinalIgnoreCase))
-            ?? throw new HttpRequestException(HttpRequestError.NameResolutionError, $"No node is called '{uri.Host}'. Known: {string.Join(", ", _client.Simulation.Network.Names)}.");
+        var names = _caller.Simulation.Network.Names;
+        return names.FirstOrDefault(name => name.Equals(uri.Host, StringComparison.OrdinalIgnoreCase))
+            ?? throw Mistake(new HttpRequestException(HttpRequestError.NameResolutionError,
+                $"No node is called '{uri.Host}'. Known: {string.Join(", ", names)}."));
     }
 
     private static async Task<HttpCall> Read(HttpRequestMessage request, CancellationToken cancellationToken)
@@ -78,10 +103,12 @@ public sealed class SimulatedHttpHandler : HttpMessageHandler
         if (Activity.Current is { IdFormat: ActivityIdFormat.W3C, Id: { } id } && !request.Headers.Contains(TraceParent))
             headers = headers.Add(new(TraceParent, id));
         var bytes = request.Content is { } content ? await content.ReadAsByteArrayAsync(cancellationToken) : [];
-        return new HttpCall(request.Method.Method, request.RequestUri!.PathAndQuery, new HttpPayload([.. bytes], headers), request.RequestUri.Port);
+        var uri = request.RequestUri!;
+        var port = uri.IsDefaultPort ? DefaultPort : uri.Port;
+        return new HttpCall(request.Method.Method, uri.PathAndQuery, new HttpPayload([.. bytes], headers), port);
     }
 
-    private static HttpResponseMessage Respond(HttpRequestMessage request, string host, object answer)
+    private HttpResponseMessage Respond(HttpRequestMessage request, string host, object answer)
     {
         if (answer is HttpRefusal refusal)
         {
@@ -89,8 +116,12 @@ public sealed class SimulatedHttpHandler : HttpMessageHandler
         }
 
         if (answer is not HttpReply reply)
-            throw new HttpRequestException(HttpRequestError.InvalidResponse, $"{host} answered with {answer.GetType().Name}, which is not HTTP. Make that node an HttpService.");
-        var response = new HttpResponseMessage((System.Net.HttpStatusCode)reply.Status) { RequestMessage = request, Content = new ByteArrayContent([.. reply.Payload.Bytes]) };
+        {
+            throw Mistake(new HttpRequestException(HttpRequestError.InvalidResponse,
+                $"{host} answered with {answer.GetType().Name}, which is not HTTP. Respond with an HttpReply."));
+        }
+
+        var response = new HttpResponseMessage((HttpStatusCode)reply.Status) { RequestMessage = request, Content = new ByteArrayContent([.. reply.Payload.Bytes]) };
         foreach (var (name, value) in reply.Payload.Headers)
         {
             if (!response.Headers.TryAddWithoutValidation(name, value))

@@ -33,7 +33,7 @@ internal sealed class BreakerCallbacks<T>(
     private static void RequireDone(ValueTask callback, string name)
     {
         if (!callback.IsCompleted)
-            throw new NotSupportedException($"The circuit breaker's {name} awaited something. In a simulation it is called while the breaker changes its state, and must end at once: note what happened there, and wait in the client's script.");
+            throw new NotSupportedException($"The circuit breaker's {name} awaited something. In a simulation it is called while the breaker changes its state, and must end at once: note what happened there, and wait after ExecuteAsync.");
         callback.GetAwaiter().GetResult();
     }
 }

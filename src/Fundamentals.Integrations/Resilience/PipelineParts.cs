@@ -10,19 +10,19 @@ namespace Fundamentals.Integrations;
 
 /// <summary>What the two builders share: options are copied, never changed, as callers may use theirs again.</summary>
 /// <typeparam name="T">What the pipeline's calls give; object where it does not look at results.</typeparam>
-internal sealed class PipelineParts<T>(Client client, string name)
+internal sealed class PipelineParts<T>(Caller caller, string name)
 {
     private static readonly Func<double> PollysRandomizer = new RetryStrategyOptions().Randomizer;
 
-    private readonly TraceListener<T> _listener = new(client);
+    private readonly TraceListener<T> _listener = new(caller);
 
-    public Client Client => client;
+    public Caller Caller => caller;
 
     public TBuilder Prepare<TBuilder>(TBuilder builder, TimeProvider? clock = null, TelemetryListener? callbacks = null)
         where TBuilder : ResiliencePipelineBuilderBase
     {
         builder.Name = name;
-        builder.TimeProvider = clock ?? client.Simulation;
+        builder.TimeProvider = clock ?? caller.Time;
         builder.TelemetryListener = callbacks ?? _listener;
         return builder;
     }
@@ -49,7 +49,7 @@ internal sealed class PipelineParts<T>(Client client, string name)
             DelayGenerator = options.DelayGenerator,
             OnRetry = options.OnRetry,
             ShouldHandle = args => IsOfTheSimulation(args.Outcome) ? ValueTask.FromResult(false) : shouldHandle(args),
-            Randomizer = options.Randomizer == PollysRandomizer ? client.Simulation.Random($"jitter {client.Name} {name}").NextDouble : options.Randomizer,
+            Randomizer = options.Randomizer == PollysRandomizer ? caller.Simulation.Random($"jitter {caller.Name} {name}").NextDouble : options.Randomizer,
         };
     }
 

@@ -7,20 +7,20 @@ namespace Fundamentals.Integrations;
 /// cancelled Task.Delay on the thread pool. So a timer of this clock fires at once and only leaves its duration behind;
 /// the <see cref="RetryWait"/> that comes right after it makes the wait, in a way the simulation can cancel.
 /// </summary>
-internal sealed class RetryClock(Simulation simulation) : TimeProvider
+internal sealed class RetryClock(Caller caller) : TimeProvider
 {
     private TimeSpan _owed;
 
-    public Simulation Simulation => simulation;
+    public Caller Caller => caller;
 
-    public override long TimestampFrequency => simulation.TimestampFrequency;
+    public override long TimestampFrequency => caller.Time.TimestampFrequency;
 
-    public override TimeZoneInfo LocalTimeZone => simulation.LocalTimeZone;
+    public override TimeZoneInfo LocalTimeZone => caller.Time.LocalTimeZone;
 
     /// <summary>Counts the wait that is owed, so that the duration of a try, as Polly reports it, is without it.</summary>
-    public override long GetTimestamp() => simulation.GetTimestamp() + _owed.Ticks;
+    public override long GetTimestamp() => caller.Time.GetTimestamp() + _owed.Ticks;
 
-    public override DateTimeOffset GetUtcNow() => simulation.GetUtcNow() + _owed;
+    public override DateTimeOffset GetUtcNow() => caller.Time.GetUtcNow() + _owed;
 
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {

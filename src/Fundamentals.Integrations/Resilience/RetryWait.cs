@@ -17,7 +17,7 @@ internal sealed class RetryWait(RetryClock clock) : ResilienceStrategy
     {
         try
         {
-            await VirtualWait.For(clock.Simulation, owed, context.CancellationToken);
+            await clock.Caller.Delay(owed, context.CancellationToken);
         }
         catch (OperationCanceledException cancelled)
         {

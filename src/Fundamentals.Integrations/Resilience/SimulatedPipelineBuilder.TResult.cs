@@ -16,16 +16,16 @@ public sealed class SimulatedPipelineBuilder<T>
     private readonly PipelineParts<T> _parts;
     private readonly ResiliencePipelineBuilder<T> _builder;
 
-    internal SimulatedPipelineBuilder(Client client, string name)
+    internal SimulatedPipelineBuilder(Caller caller, string name)
     {
-        _parts = new PipelineParts<T>(client, name);
+        _parts = new PipelineParts<T>(caller, name);
         _builder = _parts.Prepare(new ResiliencePipelineBuilder<T>());
     }
 
     /// <inheritdoc cref="SimulatedPipelineBuilder.AddRetry"/>
     public SimulatedPipelineBuilder<T> AddRetry(RetryStrategyOptions<T> options)
     {
-        var clock = new RetryClock(_parts.Client.Simulation);
+        var clock = new RetryClock(_parts.Caller);
         var retry = _parts.Prepare(new ResiliencePipelineBuilder<T>(), clock)
             .AddRetry(_parts.AdaptRetry(options))
             .AddStrategy(_ => new RetryWait(clock), new UnnamedOptions());

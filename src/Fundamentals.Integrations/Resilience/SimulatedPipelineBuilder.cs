@@ -22,9 +22,9 @@ public sealed class SimulatedPipelineBuilder
     private readonly PipelineParts<object> _parts;
     private readonly ResiliencePipelineBuilder _builder;
 
-    internal SimulatedPipelineBuilder(Client client, string name)
+    internal SimulatedPipelineBuilder(Caller caller, string name)
     {
-        _parts = new PipelineParts<object>(client, name);
+        _parts = new PipelineParts<object>(caller, name);
         _builder = _parts.Prepare(new ResiliencePipelineBuilder());
     }
 
@@ -32,7 +32,7 @@ public sealed class SimulatedPipelineBuilder
     /// <param name="options">Polly's options; a Randomizer of your own is kept.</param>
     public SimulatedPipelineBuilder AddRetry(RetryStrategyOptions options)
     {
-        var clock = new RetryClock(_parts.Client.Simulation);
+        var clock = new RetryClock(_parts.Caller);
         var retry = _parts.Prepare(new ResiliencePipelineBuilder(), clock)
             .AddRetry(_parts.AdaptRetry(options))
             .AddStrategy(_ => new RetryWait(clock), new UnnamedOptions());
@@ -62,6 +62,6 @@ public sealed class SimulatedPipelineBuilder
         return this;
     }
 
-    /// <summary>Builds Polly's pipeline; run it with ExecuteAsync inside a client's script.</summary>
+    /// <summary>Builds Polly's pipeline; run it with ExecuteAsync in the code of its user or service.</summary>
     public ResiliencePipeline Build() => _builder.Build();
 }

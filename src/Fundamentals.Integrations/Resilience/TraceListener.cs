@@ -10,12 +10,12 @@ namespace Fundamentals.Integrations;
 
 /// <summary>Notes in the trace what Polly's strategies do.</summary>
 /// <typeparam name="T">What the pipeline's calls give: telemetry's own TResult is object where an event has no result.</typeparam>
-internal sealed class TraceListener<T>(Client client) : TelemetryListener
+internal sealed class TraceListener<T>(Caller caller) : TelemetryListener
 {
     public override void Write<TResult, TArgs>(in TelemetryEventArguments<TResult, TArgs> args)
     {
-        if (client.Simulation.Trace.IsOn && Describe(args.Arguments) is { } what)
-            client.Note($"{args.Source.StrategyName}: {what}");
+        if (caller.Simulation.Trace.IsOn && Describe(args.Arguments) is { } what)
+            caller.Note($"{args.Source.StrategyName}: {what}");
     }
 
     private static string? Describe(object? arguments) => arguments switch

@@ -18,8 +18,8 @@ public sealed class EverydayCodeTests(SessionWithTheCourse course) : IClassFixtu
 
         Assert.Equal(
             "Cell 2, line 2, column 65: warning SIM001: DateTime.UtcNow (reached through Stamp) runs on the wall "
-            + "clock, not on virtual time, so the results may be wrong. In a simulation, use sim.GetUtcNow() or "
-            + "node.Now.\nFinished.",
+            + "clock, not on virtual time, so the results may be wrong. In a simulation, use app.Now, node.Now or "
+            + "sim.GetUtcNow().\nFinished.",
             output);
     }
 

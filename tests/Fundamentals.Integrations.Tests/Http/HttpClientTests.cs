@@ -203,7 +203,7 @@ public sealed class HttpClientTests
     }
 
     [Theory]
-    [InlineData("https://orders/", "no TLS")]
+    [InlineData("ftp://orders/", "not an HTTP address")]
     [InlineData("/orders", "")]
     public void GetAsync_AddressThatIsNotHttp_IsAClearError(string address, string part)
     {
@@ -222,7 +222,7 @@ public sealed class HttpClientTests
         });
 
         Assert.IsType<LeftSimulationException>(error);
-        Assert.Contains("client.Http(timeout: …)", error.Message, StringComparison.Ordinal);
+        Assert.Contains("Http(timeout: …)", error.Message, StringComparison.Ordinal);
     }
 
     [Fact]
@@ -249,7 +249,7 @@ public sealed class HttpClientTests
             },
             static simulation => simulation.AddNode("echo", new Echo()));
 
-        Assert.Equal("2 c: echo answered with String, which is not HTTP. Make that node an HttpService.", notes[0]);
+        Assert.Equal("2 c: echo answered with String, which is not HTTP. Respond with an HttpReply.", notes[0]);
     }
 
     private static Action<Simulation> Serve(Func<HttpCall, HttpReply> answer) =>

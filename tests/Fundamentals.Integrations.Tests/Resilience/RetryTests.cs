@@ -165,7 +165,7 @@ public sealed class RetryTests
             return Task.CompletedTask;
         });
 
-        var error = Assert.Throws<LeftSimulationException>(simulation.Run);
+        var error = Assert.Throws<DeadlockException>(simulation.Run);
 
         Assert.Contains("Client c blocks the simulation's thread", error.Message, StringComparison.Ordinal);
     }

@@ -42,8 +42,6 @@ internal static class Escapes
             "Replace the BackgroundService with app.OnStart or app.Every. It starts on another thread."),
         ("Microsoft.Extensions.Caching.Hybrid.",
             "Replace AddHybridCache with sim.CreateHybridCache(). The library resumes its callers on another thread."),
-        ("Polly.CircuitBreaker.CircuitStateController",
-            "Build the pipeline with app.Resilience(). Polly runs a breaker's callbacks on another thread."),
         ("System.Threading.Tasks.Parallel",
             "Replace Parallel.ForEachAsync with Task.WhenAll. It runs its work on other threads."),
         ("System.Threading.Channels.",
@@ -60,10 +58,10 @@ internal static class Escapes
     /// <summary>Returns the advice for the API that any of these types belongs to, if it's a known one.</summary>
     public static string? AdviceForApiIn(List<Type> types)
     {
-        var isPollysBackoff = types is [.., { Namespace: "Polly.Retry" }, { Name: "DelayPromiseWithCancellation" }]
-            or [.., { Namespace: "Polly.Retry" }, { Name: "DelayPromise" }];
-        if (isPollysBackoff)
-            return "Build the pipeline with app.Resilience(). Polly's own wait between retries can end on another thread.";
+        if (types is [.., { Namespace: "Polly.Retry" }, { Name: "DelayPromise" or "DelayPromiseWithCancellation" }])
+            return "Build the pipeline with app.Resilience(). Polly's own backoff can end on another thread.";
+        if (types is [.., { Namespace: "Polly.CircuitBreaker" }, { Name: "Task" or "Task`1" }])
+            return "Build the pipeline with app.Resilience(). Polly runs a breaker's callbacks on another thread.";
         var names = types.ConvertAll(type => type.ToString());
         return Array.Find(Apis, api => names.Exists(name => name.StartsWith(api.Type, StringComparison.Ordinal))).Advice;
     }

@@ -141,10 +141,16 @@ public sealed class Service : Caller
     internal override bool Allows(string operation)
     {
         if (!Simulation.Guard.Loop.IsCurrent)
+        {
+            // The step that sent this code to another thread knows the cause, so it gets to report first.
+            Simulation.Guard.LetEventEnd();
             Reject(Escapes.OtherThread);
-        else if (Simulation.CurrentService == this)
+            return false;
+        }
+
+        if (Simulation.CurrentService == this)
             return true;
-        else if (IsDead)
+        if (IsDead)
             Reject("Create a service's tasks and clients in its startup. One from before a crash is still in use.");
         else
             Reject("Use a service only in its own handlers and jobs. To reach it from elsewhere, send it a request.");

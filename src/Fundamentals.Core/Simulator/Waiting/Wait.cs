@@ -75,11 +75,11 @@ internal abstract class Wait(Caller caller) : IAlarm
     {
         if (!Caller.Simulation.Guard.Loop.IsCurrent && !Caller.Allows("Cancelling"))
             return;
-        Caller.SetAlarm(TimeSpan.Zero, new Cancellation(this, token, Caller.Simulation.Trace.Current));
+        Caller.SetAlarm(TimeSpan.Zero, new Cancellation(this, Caller.Simulation.Trace.Current, token));
     }
 
     // A response or timeout that is already due comes first, and then the cancellation has nothing left to do.
-    private sealed class Cancellation(Wait wait, CancellationToken token, long cause) : IAlarm
+    private sealed class Cancellation(Wait wait, long cause, CancellationToken token) : IAlarm
     {
         public long Record(Trace trace, TimeSpan now, string name) => wait is CallWait { IsClosed: false } call
             ? trace.Add(now, TraceKind.Timeout, name, call.Request, detail: "canceled", cause: call.Sent)

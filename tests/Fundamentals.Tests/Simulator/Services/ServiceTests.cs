@@ -38,6 +38,61 @@ public sealed class ServiceTests
     }
 
     [Fact]
+    public void ValueTask_FromAHandlerOrJob_IsAwaited()
+    {
+        _sim.AddService("api", app =>
+        {
+            app.Map("wait", () => new ValueTask(app.Delay(300.Milliseconds)));
+            app.Map("relay", () => new ValueTask<object>(app.Call("api", "wait")));
+            app.Every(100.Milliseconds, async ValueTask () =>
+            {
+                _log.Add("job");
+                await app.Delay(1.Hours);
+            });
+        });
+        _sim.AddUser("Ann", async ann => _log.Add($"{await ann.Call("api", "relay")}"));
+
+        _sim.RunFor(1.Seconds);
+
+        Assert.Equal(["job", "OK"], _log);
+    }
+
+    [Fact]
+    public void Crash_OfADurableService_ReleasesItsLocksAndForgetsItsLoads()
+    {
+        _sim.AddDurableService("db", db => db.Map(async (string name) =>
+        {
+            using var held = await db.Lock("row");
+            _log.Add(await db.Share("row", async () =>
+            {
+                await db.Delay(100.Milliseconds);
+                return name;
+            }));
+        }));
+        _sim.AddUser("Ann", ann => Task.WhenAll(ann.Call("db", "holder"), ann.Call("db", "waiter")));
+        _sim.At(50.Milliseconds, () => _sim.Faults.Restart("db"));
+        _sim.AddUser("Bob", after: 60.Milliseconds, bob => bob.Call("db", "later"));
+
+        _sim.RunUntilIdle();
+
+        Assert.Equal(["later"], _log);
+    }
+
+    [Fact]
+    public void AddUser_AtANode_IsOnItsSideOfAnIsolation()
+    {
+        _sim.AddService("paris", app => app.Map("read", () => { }));
+        _sim.AddService("tokyo", _ => { });
+        _sim.AddUser("Ann", at: "paris", ann => ann.Call("paris", "read", timeout: 1.Seconds, CancellationToken.None));
+        _sim.AddUser("Bob", at: "tokyo", after: 1.Seconds, bob => bob.Call("paris", "read"));
+        _sim.Faults.Isolate("paris");
+
+        _sim.Run();
+
+        Assert.Equal("Ann finishes, and Bob times out", _sim.Outcome);
+    }
+
+    [Fact]
     public void Map_AnAsyncHandlerThatIsCanceled_RespondsWithAnError()
     {
         _sim.AddService("api", app => app.Map("buy", async () =>
