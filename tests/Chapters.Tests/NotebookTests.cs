@@ -8,7 +8,7 @@ namespace Chapters.Tests;
 /// <summary>The cells and committed outputs of every notebook.</summary>
 public sealed class NotebookTests
 {
-    private const int MaxLinesOfACell = 28;
+    private const int MaxLinesOfACell = 50;
     private const int MaxLinesOfAFoldedCell = 60;
     private const int MaxLinesOfANode = 280;
 

@@ -29,7 +29,7 @@ internal sealed class LiveCosts : IAsyncDisposable
         Console.WriteLine("|---|--:|--:|--:|");
         var bytes = Directory.EnumerateFiles("artifacts/live", "*", SearchOption.AllDirectories)
             .Where(file => Directory.GetParent(file)!.Name != "playground").Sum(file => new FileInfo(file).Length);
-        Console.WriteLine($"| loaded once, MB | {bytes / 1e6:F1} | | 12 |");
+        Console.WriteLine($"| loaded once, MB | {bytes / 1e6:F1} | | 13 |");
         // The current folder is that of the session's notebook from here on.
         notebooks = [.. notebooks.Select(Path.GetFullPath)];
         await costs.StartAsync();
