@@ -34,7 +34,7 @@ test("a version 1 file opens, also with a byte order mark, and keeps the fields 
   assert.deepEqual(readAnswers(join(folder, "a.ipynb")), { run: { guess: "4", note: "x" } });
 });
 
-for (const commit of ["ebbf8e6a", "909d16e1"]) {
+for (const commit of ["ebbf8e6a", "909d16e1", "88bc5118"]) {
   test(`the answers of release ${commit} open whole, and follow their notebook to a new name and folder`, (context) => {
     const folder = newFolder(context);
     const sample = readSample(`${commit}.answers`);

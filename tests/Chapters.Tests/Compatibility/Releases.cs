@@ -21,6 +21,7 @@ public sealed class Releases : IAsyncDisposable
         ["edb48dde"] = "28 December 2026",
         ["ebbf8e6a"] = "29 December 2026",
         ["909d16e1"] = "31 December 2026",
+        ["88bc5118"] = "1 January 2027",
     };
 
     private readonly Dictionary<string, Lazy<Release>> _releases =

@@ -17,6 +17,7 @@ public sealed class WorkspaceFeatureTests
     [Theory]
     [InlineData("ebbf8e6a", "Correct.")]
     [InlineData("909d16e1", "Not quite.")]
+    [InlineData("88bc5118", "Not quite.")]
     public async Task ReleasedChapter_ThroughRestoringUndoingAndRenaming_KeepsTheReadersWork(string commit, string verdict)
     {
         await using var server = new CodeServer();
