@@ -65,10 +65,12 @@ public sealed class ExampleTests
         }
     }
 
-    [Fact]
-    public void ModelingGuide_ReferencesTheCurrentPackage() => Assert.Equal(
+    [Theory]
+    [InlineData("docs/services.md")]
+    [InlineData("docs/http.md")]
+    public void Guide_ReferencesTheCurrentPackage(string page) => Assert.Equal(
         typeof(FaultSearch).Assembly.GetName().Version!.ToString(3),
-        XElement.Parse($"<Project>{Guide.ProjectSettings}</Project>").Descendants("PackageReference").Single()
+        XElement.Parse($"<Project>{new Listings(page).ProjectSettings}</Project>").Descendants("PackageReference").Single()
             .Attribute("Version")!.Value);
 
     private static async Task<CSharpSession> StartAsync(params string[] cells)

@@ -14,6 +14,8 @@ internal sealed class Listings(string page)
 
     public static Listings ModelingGuide { get; } = new("docs/services.md");
 
+    public static Listings HttpGuide { get; } = new("docs/http.md");
+
     public string[] Code => [.. _blocks["csharp"]];
 
     /// <summary>Gets the blocks without a language, which are commands or output.</summary>

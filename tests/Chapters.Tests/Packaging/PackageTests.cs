@@ -11,10 +11,13 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
 {
     private static readonly string[] Suffixes =
     [
-        "", ".Charts", ".Checkers", ".Cli", ".Controls", ".Core", ".Exercises", ".Integrations", ".Kernel", ".Labs",
-        ".Notebooks", ".Protocols",
+        "", ".Charts", ".Checkers", ".Cli", ".Controls", ".Core", ".DependencyInjection", ".Exercises", ".Integrations",
+        ".Kernel", ".Labs", ".Notebooks", ".Protocols",
     ];
     private static readonly string Version = typeof(Fundamentals.Simulator.Simulation).Assembly.GetName().Version!.ToString(3);
+    private static readonly string XunitVersion = XDocument.Load(Path.Combine(Book.Root, "Directory.Packages.props"))
+        .Descendants("PackageVersion")
+        .Single(package => package.Attribute("Include")!.Value == "xunit.v3").Attribute("Version")!.Value;
 
     private readonly TemporaryFolder _folder = new();
 
@@ -70,13 +73,11 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
         await tool.ReadyAsync();
         File.Copy(Path.Combine(Book.Root, "global.json"), _folder["global.json"]);
         File.Copy(Path.Combine(Book.Root, "tests", "Chapters.Tests", "Packaging", "UserTests.cs.txt"), _folder["UserTests.cs"]);
-        var xunit = XDocument.Load(Path.Combine(Book.Root, "Directory.Packages.props")).Descendants("PackageVersion")
-            .Single(package => package.Attribute("Include")!.Value == "xunit.v3").Attribute("Version")!.Value;
         _folder.Write("Checkout.cs", Listings.ModelingGuide.Edited(diffs: 3));
         _folder.Write("CheckoutTests.cs", Listings.ModelingGuide.Code[^1] // With the guide's advice for xUnit v3.
             .Replace("(Checkout.Run)", "(Checkout.Run, cancellationToken: TestContext.Current.CancellationToken)"));
         WriteProject($"""
-            <PackageReference Include="xunit.v3" Version="{xunit}" />
+            <PackageReference Include="xunit.v3" Version="{XunitVersion}" />
             <PackageReference Include="Fundamentals.Charts;Fundamentals.Labs" Version="{Version}" />
             <Using Include="Xunit" />
             """);
@@ -92,6 +93,25 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
         var (_, buildOutput, _) = await build.EndAsync();
 
         Assert.Contains("error SIM001: DateTime.Now runs on the wall clock", buildOutput);
+    }
+
+    [Fact]
+    public async Task HttpGuide_InAUsersOwnTestProject_FindsTheDoubleChargeAndPassesTheKey()
+    {
+        await tool.ReadyAsync();
+        File.Copy(Path.Combine(Book.Root, "global.json"), _folder["global.json"]);
+        _folder.Write("Payments.cs", $"#nullable enable\n{string.Concat(Listings.HttpGuide.Code)}");
+        WriteProject($"""
+            <PackageReference Include="xunit.v3" Version="{XunitVersion}" />
+            <Using Include="Xunit" />
+            {string.Concat(XElement.Parse(Listings.HttpGuide.ProjectSettings).Elements())}
+            """);
+
+        using var run = new ProgramRun("dotnet", ["test"], _folder.Path);
+        var (exitCode, output, error) = await run.EndAsync();
+
+        Assert.True(exitCode == 0, output + error);
+        Assert.Contains("succeeded: 2", output);
     }
 
     [Fact]
