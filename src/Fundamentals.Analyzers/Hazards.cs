@@ -84,9 +84,9 @@ internal static class Hazards
             Static(Task, "WhenEach")),
         new(Rules.OtherThread, "Cancel",
             Instance(TokenSource, "CancelAsync")),
-        new(Rules.OtherThread, "the Lock of the service or user, as in using (await app.Lock(key))",
+        new(Rules.OtherThread, "the Lock(key) of the service or user, or a counter to admit several",
             Instance("System.Threading.SemaphoreSlim", "WaitAsync").Unless(OnlyPolls)),
-        new(Rules.OtherThread, "a Channel with AllowSynchronousContinuations, and await it without a token",
+        new(Rules.OtherThread, "an unbounded Channel with AllowSynchronousContinuations, and await it without a token",
             Static("System.Threading.Channels.Channel", "CreateBounded", "CreateUnbounded")
                 .Unless(use => SetsNearby(use, "AllowSynchronousContinuations"))),
         new(Rules.OtherThread, "a TaskCompletionSource with default options",

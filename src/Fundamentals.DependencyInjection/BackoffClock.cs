@@ -1,26 +1,27 @@
+using Fundamentals.Simulator;
 using Polly.Retry;
 using Polly.Telemetry;
 
 namespace Fundamentals.Integrations;
 
-/// <summary>A caller's clock, which also keeps Polly in the simulation when a request is canceled between retries.</summary>
+/// <summary>A service's clock, which also keeps Polly in the simulation when a request is canceled between retries.</summary>
 /// <remarks>
 /// Polly backs off with <c>Task.Delay</c>, and .NET resumes a canceled one on the thread pool. So when the token is
 /// canceled, this clock ends the delay normally first. Polly then sees the token, and sends nothing more.
 /// </remarks>
-internal sealed class BackoffClock(TimeProvider clock) : TimeProvider
+internal sealed class BackoffClock(Service app) : TimeProvider
 {
     // Polly announces each retry just before it creates the timer.
     private CancellationToken _retryToken;
     private TimeSpan _retryDelay;
 
-    public override long TimestampFrequency => clock.TimestampFrequency;
+    public override long TimestampFrequency => app.Time.TimestampFrequency;
 
-    public override TimeZoneInfo LocalTimeZone => clock.LocalTimeZone;
+    public override TimeZoneInfo LocalTimeZone => app.Time.LocalTimeZone;
 
-    public override DateTimeOffset GetUtcNow() => clock.GetUtcNow();
+    public override DateTimeOffset GetUtcNow() => app.Time.GetUtcNow();
 
-    public override long GetTimestamp() => clock.GetTimestamp();
+    public override long GetTimestamp() => app.Time.GetTimestamp();
 
     public TelemetryListener CreateListener() => new RetryListener(this);
 
@@ -33,10 +34,10 @@ internal sealed class BackoffClock(TimeProvider clock) : TimeProvider
             // A token calls its newest callback first, so this has to register after Task.Delay has.
             var token = _retryToken;
             _retryToken = CancellationToken.None;
-            clock.CreateTimer(_ => token.Register(() => callback(state)), state: null, TimeSpan.Zero, period);
+            app.AfterStep(() => token.Register(() => callback(state)));
         }
 
-        return clock.CreateTimer(callback, state, dueTime, period);
+        return app.Time.CreateTimer(callback, state, dueTime, period);
     }
 
     private sealed class RetryListener(BackoffClock clock) : TelemetryListener

@@ -1,7 +1,7 @@
 namespace Fundamentals.Integrations;
 
 /// <summary>Does what <see cref="HttpClient.Timeout"/> does, in virtual time.</summary>
-/// <param name="clock">The caller's clock.</param>
+/// <param name="clock">The service's clock.</param>
 /// <param name="timeout">Returns the client's timeout, which the factory sets only after it has built the handlers.</param>
 internal sealed class TimeoutHandler(TimeProvider clock, Func<TimeSpan> timeout) : DelegatingHandler
 {

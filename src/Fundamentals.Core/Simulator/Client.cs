@@ -13,6 +13,7 @@ public sealed partial class Client : Caller, IReceiver
 
     private static readonly Dropped Late = new(DropReason.Late);
     private static readonly Dropped Unexpected = new(DropReason.Unexpected);
+    private static readonly AsyncLocal<Simulation?> ScriptsSimulation = new();
 
     private readonly Func<Client, Task> _script;
     private readonly Endpoint _endpoint;
@@ -86,9 +87,12 @@ public sealed partial class Client : Caller, IReceiver
 
         var trace = Simulation.Trace;
         trace.Current = trace.Add(Simulation.Now, TraceKind.Deliver, Name, message, cause: sent);
-        IsServed |= message.Body is not Refusal;
+        IsServed |= message.Body is not (Refusal or INamedBody { IsError: true });
         call.Receive(message.Body);
     }
+
+    /// <summary>Says whether a script is running, which it can be inside the step of a service that woke it.</summary>
+    internal static bool IsRunningIn(Simulation simulation) => ScriptsSimulation.Value == simulation;
 
     /// <summary>Sends a request and returns any response, even a refusal, or null if the call times out.</summary>
     internal Task<object?> TryCall(string to, object body)
@@ -132,6 +136,7 @@ public sealed partial class Client : Caller, IReceiver
         try
         {
             EscapeHold.Follow(Simulation);
+            ScriptsSimulation.Value = Simulation;
             await _script(this);
             Simulation.Guard.Loop.RequireInside("The end of a script");
             Simulation.Guard.OnClientEnded(this, failure: null);

@@ -34,4 +34,7 @@ internal interface INamedBody
 {
     /// <summary>Gets what verdicts and aimed faults call it.</summary>
     string Name { get; }
+
+    /// <summary>Gets whether it's a response that says the server failed.</summary>
+    bool IsError => false;
 }

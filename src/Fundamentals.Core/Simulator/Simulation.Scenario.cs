@@ -115,7 +115,7 @@ public sealed partial class Simulation
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(what);
         ArgumentNullException.ThrowIfNull(happens);
-        (Trace.Invariants ??= new(this)).AddHarm(what, AsRule(happens, ifGone: false));
+        (Trace.Invariants ??= new(this)).AddHarm(what, AsRule(happens, outlivesCrash: false));
     }
 
     /// <summary>States what must be true when the run has ended. You can call it before or after the run.</summary>
@@ -125,7 +125,7 @@ public sealed partial class Simulation
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(what);
         ArgumentNullException.ThrowIfNull(isTrue);
-        (Trace.Invariants ??= new(this)).AddGoal(what, AsRule(isTrue, ifGone: true));
+        (Trace.Invariants ??= new(this)).AddGoal(what, AsRule(isTrue, outlivesCrash: true));
     }
 
     /// <summary>Says whether a node has started and hasn't crashed since. A paused or isolated node is up.</summary>

@@ -3,8 +3,10 @@ namespace Fundamentals.Simulator;
 // What the nodes hold, for diagrams and rules.
 public sealed partial class Simulation
 {
-    // A service that had no memory when the current rule read it.
+    // StateOf tells the rule that is being checked about a service that hasn't started yet,
     private ServiceHost? _unstarted;
+
+    // and about one whose memory a crash has wiped.
     private ServiceHost? _wiped;
 
     /// <summary>Gets whether this is one of a search's many runs, which records states only on request.</summary>
@@ -70,14 +72,17 @@ public sealed partial class Simulation
 
     /// <summary>Keeps a rule from judging memory that doesn't exist yet, or no longer does.</summary>
     /// <param name="condition">The rule's condition.</param>
-    /// <param name="ifGone">The result for a rule from a service's startup, once a crash has wiped its variables.</param>
-    private Func<bool> AsRule(Func<bool> condition, bool ifGone)
+    /// <param name="outlivesCrash">
+    /// Whether a rule from a service's startup still applies once a crash has wiped its variables. A goal does, because
+    /// the work that it describes is then lost.
+    /// </param>
+    private Func<bool> AsRule(Func<bool> condition, bool outlivesCrash)
     {
         var owner = CurrentService is { IsStartingUp: true } ? CurrentService : null;
         return () =>
         {
-            if (owner is { HasLostMemory: true })
-                return ifGone;
+            if (owner is { HasLostMemory: true } && !outlivesCrash)
+                return false;
             _unstarted = null;
             _wiped = null;
             try

@@ -275,7 +275,7 @@ public sealed partial class Simulation : TimeProvider
     {
         ArgumentNullException.ThrowIfNull(callback);
         Guard.Loop.RequireNotElsewhere("CreateTimer");
-        if (CurrentService is { } service)
+        if (CurrentService is { } service && !Client.IsRunningIn(this))
             return service.Time.CreateTimer(callback, state, dueTime, period);
         var timer = new VirtualTimer(this, callback, state);
         timer.Change(dueTime, period);

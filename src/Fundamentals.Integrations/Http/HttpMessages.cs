@@ -47,6 +47,8 @@ public sealed record HttpReply(int Status, HttpPayload Payload) : ISized, INamed
 
     string INamedBody.Name => $"HTTP {Status}";
 
+    bool INamedBody.IsError => Status >= (int)System.Net.HttpStatusCode.InternalServerError;
+
     /// <summary>Makes a response without a body.</summary>
     /// <param name="status">The status code.</param>
     public static HttpReply Of(int status) => new(status, HttpPayload.Empty);

@@ -5,7 +5,8 @@ internal sealed class HttpRoute(string template)
 {
     private readonly string[] _segments = SegmentsOf(template);
 
-    public int ParameterCount => _segments.Count(IsParameter);
+    /// <summary>Gets a key that sorts a route with an earlier literal first, as ASP.NET Core does.</summary>
+    public string Precedence => string.Concat(_segments.Select(segment => IsParameter(segment) ? '1' : '0'));
 
     /// <summary>Gets whether it's free of constraints, catch-alls, optional parts and queries.</summary>
     public bool IsSupported => Array.TrueForAll(_segments, segment => IsParameter(segment)
@@ -24,8 +25,12 @@ internal sealed class HttpRoute(string template)
     }
 
     /// <summary>Returns a parameter's value in a matching path, or null if there is no such parameter.</summary>
-    public string? ValueOf(string parameter, string path) =>
-        SegmentsOf(path).ElementAtOrDefault(Array.IndexOf(_segments, $"{{{parameter}}}"));
+    public string? ValueOf(string parameter, string path)
+    {
+        var wanted = $"{{{parameter}}}";
+        var index = Array.FindIndex(_segments, segment => segment.Equals(wanted, StringComparison.OrdinalIgnoreCase));
+        return index < 0 ? null : SegmentsOf(path)[index];
+    }
 
     private static bool IsParameter(string segment) => segment is ['{', .., '}'];
 

@@ -35,7 +35,7 @@ internal sealed class HttpRoutes
         // The most specific route wins, so /orders/latest comes before /orders/{id}.
         var best = _endpoints
             .Where(endpoint => endpoint.Method == call.Method && endpoint.Route.Matches(call.PathWithoutQuery))
-            .MinBy(endpoint => endpoint.Route.ParameterCount);
+            .MinBy(endpoint => endpoint.Route.Precedence, StringComparer.Ordinal);
         if (best is not null)
             return best.Handler(call with { Route = best.Route });
 

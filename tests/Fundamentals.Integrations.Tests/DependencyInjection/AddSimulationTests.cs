@@ -1,4 +1,5 @@
 using Fundamentals.Simulator;
+using Microsoft.Extensions.Caching.Memory;
 using Microsoft.Extensions.DependencyInjection;
 using Microsoft.Extensions.Http.Resilience;
 using Polly;
@@ -76,6 +77,59 @@ public sealed class AddSimulationTests
         Run(http => http.ConfigureHttpClient(client => client.Timeout = 2.Seconds), path: "slow");
 
         Assert.Equal(["TaskCanceledException at 2"], _outcomes);
+    }
+
+    [Fact]
+    public void StandardHandler_CanceledAtTheInstantOfItsBackoff_StaysInTheSimulation() => AssertInService(async services =>
+    {
+        using var losers = new CancellationTokenSource();
+        var http = services.GetRequiredService<IHttpClientFactory>().CreateClient("bank");
+        var loser = http.GetAsync("http://bank/500", losers.Token);
+        await http.GetAsync("http://bank/200", CancellationToken.None);
+        Cancel(losers);
+        return await Record.ExceptionAsync(() => loser) is OperationCanceledException;
+    });
+
+    [Fact]
+    public void MemoryCache_ExpiresInVirtualTime() => AssertInService(async services =>
+    {
+        var cache = services.GetRequiredService<IMemoryCache>();
+        cache.Set("price", 20, 1.Hours);
+        await Task.Delay(2.Hours, services.GetRequiredService<TimeProvider>());
+        return cache.Get("price") is null;
+    });
+
+    [Fact]
+    public void Timeout_ThatTheClientSetsItself_IsAMistake()
+    {
+        var error = Assert.Throws<SimulationException>(() => AssertInService(async services =>
+        {
+            var http = services.GetRequiredService<IHttpClientFactory>().CreateClient("bank");
+            http.Timeout = 1.Hours;
+            return (await http.GetAsync("http://bank/200")).IsSuccessStatusCode;
+        }));
+
+        Assert.StartsWith("Set HttpClient.Timeout in AddHttpClient", error.Message);
+    }
+
+    // In an async method, the linter would ask for CancelAsync, which uses the thread pool.
+    private static void Cancel(CancellationTokenSource source) => source.Cancel();
+
+    private static void AssertInService(Func<IServiceProvider, Task<bool>> check)
+    {
+        var sim = new Simulation(seed: 1);
+        var hasPassed = false;
+        sim.AddService("bank", bank => bank.MapGet("/{status}", call => HttpReply.Of(int.Parse(call.RouteValue("status")))));
+        sim.AddService("shop", shop =>
+        {
+            var services = new ServiceCollection().AddMemoryCache();
+            services.AddHttpClient("bank").AddStandardResilienceHandler();
+            shop.OnStart(async () => hasPassed = await check(services.AddSimulation(shop).BuildServiceProvider()));
+        });
+
+        sim.RunUntilIdle();
+
+        Assert.True(hasPassed);
     }
 
     private Simulation Run(

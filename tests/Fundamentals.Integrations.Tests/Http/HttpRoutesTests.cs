@@ -10,6 +10,7 @@ public sealed class HttpRoutesTests
 
     public HttpRoutesTests() => _sim.AddService("orders", app =>
     {
+        app.MapGet("/{anything}/8", _ => HttpReply.Of(404));
         app.MapGet("/orders/{id}", request => HttpReply.OfText(request.RouteValue("id")));
         app.MapGet("/orders/latest", _ => HttpReply.OfText("the latest"));
         app.MapPost("/orders", request => HttpReply.OfJson(request.ReadJson<int[]>().Sum(), 201));
@@ -45,6 +46,17 @@ public sealed class HttpRoutesTests
         _sim.Run();
 
         Assert.Equal("Ann gets an error", _sim.Outcome);
+    }
+
+    [Fact]
+    public void ServerError_DoesNotCountAsServingTheUser()
+    {
+        _sim.AddService("gateway", app => app.MapGet("/", _ => HttpReply.Of(502)));
+        var ann = _sim.AddUser("Ann", ann => ann.Http().GetAsync("http://gateway"));
+
+        _sim.Run();
+
+        Assert.False(ann.IsServed);
     }
 
     [Theory]

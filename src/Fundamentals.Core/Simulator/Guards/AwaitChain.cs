@@ -41,28 +41,42 @@ internal static class AwaitChain
     /// <summary>Follows an async method down to what it awaits, and says what to change if it can't be simulated.</summary>
     public static string? AdviceIfOutside(Task task)
     {
-        List<Type> path = [];
-        object awaited = task;
-        while (path.Count < MaxDepth && SuspendedMethodOf(awaited) is { } machine)
-        {
-            path.Add(machine.GetType());
-            var awaiters = Array.FindAll(machine.GetType().GetFields(Private), IsAwaiter);
-            var inner = awaiters.Select(awaiter => AwaitedBy(awaiter.GetValue(machine))).OfType<object>().FirstOrDefault();
-            if (inner is null)
-                return Array.Exists(awaiters, IsYield) ? Escapes.Yield : null;
-            awaited = inner;
-        }
-
-        path.Add(awaited.GetType());
-        return AdviceFor(awaited) is { } advice ? Escapes.AdviceForApiIn(path) ?? advice : null;
+        var path = PathBelow(task);
+        if (AdviceFor(path[^1]) is not { } advice)
+            return null;
+        return Escapes.AdviceForApiIn(path.ConvertAll(step => step.GetType())) ?? advice;
     }
+
+    public static bool AwaitsChannel(Task task) => PathBelow(task)[^1].GetType().Namespace == "System.Threading.Channels";
 
     /// <summary>Tells whether no code has awaited a faulted task or read its exception.</summary>
     public static bool IsUnobserved(Task task) =>
         Read(Read(Read(task, "m_contingentProperties"), "m_exceptionsHolder"), "m_isHandled") is false;
 
+    /// <summary>Lists the state machines of the methods that await each other, and then what the last one awaits.</summary>
+    private static List<object> PathBelow(Task task)
+    {
+        List<object> path = [];
+        object? awaited = task;
+        while (path.Count < MaxDepth && SuspendedMethodOf(awaited) is { } machine)
+        {
+            path.Add(machine);
+            var awaiters = machine.GetType().GetFields(Private).Where(IsAwaiter).Select(field => field.GetValue(machine));
+
+            // Only the awaiter in use has a task. That of Task.Yield never has one.
+            awaited = awaiters.Select(AwaitedBy).OfType<object>().FirstOrDefault()
+                ?? awaiters.FirstOrDefault(awaiter => awaiter is YieldAwaitable.YieldAwaiter);
+            if (awaited is null)
+                return path;
+        }
+
+        path.Add(awaited);
+        return path;
+    }
+
     private static string? AdviceFor(object awaited) => awaited switch
     {
+        YieldAwaitable.YieldAwaiter => Escapes.Yield,
         Task task when IsShared(task) => Escapes.SharedTask,
         Task task when task.GetType().Name.StartsWith("Delay", StringComparison.Ordinal) => AdviceForDelay(task),
         Task { Status: TaskStatus.WaitingToRun or TaskStatus.Running } => Escapes.TaskRun,
@@ -95,8 +109,6 @@ internal static class AwaitChain
     };
 
     private static bool IsAwaiter(FieldInfo field) => field.Name.StartsWith("<>u", StringComparison.Ordinal);
-
-    private static bool IsYield(FieldInfo awaiter) => awaiter.FieldType == typeof(YieldAwaitable.YieldAwaiter);
 
     // Returns a task, or the source of a ValueTask. Task.WaitAsync only wraps another task.
     private static object? AwaitedBy(object? awaiter)

@@ -42,17 +42,24 @@ internal static class Escapes
             "Replace the BackgroundService with app.OnStart or app.Every. It starts on another thread."),
         ("Microsoft.Extensions.Caching.Hybrid.",
             "Replace AddHybridCache with sim.CreateHybridCache(). The library resumes its callers on another thread."),
+        ("System.Threading.RateLimiting.",
+            "Set the limiter's QueueLimit to 0. It resumes a queued request on another thread."),
+        ("System.IO.",
+            "Read files before the run, or use the synchronous call. Async I/O resumes on another thread."),
+        ("System.Progress",
+            "Replace Progress<T> with a direct call. It reports on another thread."),
         ("System.Threading.Tasks.Parallel",
             "Replace Parallel.ForEachAsync with Task.WhenAll. It runs its work on other threads."),
         ("System.Threading.Channels.",
-            "Create the Channel with AllowSynchronousContinuations, and await it without a token. "
+            "Create the Channel unbounded and with AllowSynchronousContinuations, and await it without a token. "
             + "Otherwise it resumes code on another thread."),
         ("System.Threading.SemaphoreSlim",
-            "Replace the SemaphoreSlim with using (await app.Lock(key)). It resumes a waiter on another thread."),
+            "Replace the SemaphoreSlim with using (await app.Lock(key)), or with a counter if it admits several. "
+            + "It resumes a waiter on another thread."),
         ("System.Threading.Tasks.Task+WhenEach",
             "Replace Task.WhenEach with Task.WhenAny in a loop. It resumes its loop on another thread."),
         ("System.Threading.Tasks.Continu",
-            "Replace ContinueWith with await. It runs on another thread."),
+            "Replace ContinueWith with await, or pass it ExecuteSynchronously. It runs on another thread."),
     ];
 
     /// <summary>Returns the advice for the API that any of these types belongs to, if it's a known one.</summary>

@@ -21,10 +21,13 @@ internal static class QueuedWork
         var api = methods.TakeWhile(IsInRuntime).ToList();
         if (methods.ElementAtOrDefault(api.Count)?.DeclaringType is not { } caller)
             return null;
-        if (IsHousekeeper(caller))
-            return Escapes.AdviceForApiIn([caller]);
 
         var types = api.ConvertAll(method => method.DeclaringType!);
+        var isCancellation = types.Contains(typeof(CancellationTokenSource));
+        if (isCancellation && caller.Assembly.GetName().Name == "Polly.Core")
+            return $"{Escapes.CanceledDelay} If it's Polly's own backoff, build the pipeline with app.Resilience().";
+        if (IsHousekeeper(caller))
+            return Escapes.AdviceForApiIn([caller]);
         if (types.Exists(WaitsForItsWork))
             return null;
         if (Escapes.AdviceForApiIn(types) is { } advice)
@@ -33,7 +36,7 @@ internal static class QueuedWork
             return "Replace CancelAsync with Cancel. It runs the token's callbacks on another thread.";
         if (Calls("ScheduleAndStart"))
             return Escapes.TaskRun;
-        if (types.Contains(typeof(CancellationTokenSource)))
+        if (isCancellation)
             return Escapes.CanceledDelay;
         return Calls("RunContinuations") ? Escapes.SharedTaskOrAsyncContinuations : Escapes.YieldOrThreadPool;
 

@@ -45,7 +45,7 @@ internal sealed class Job(Simulation simulation, ServiceHost host) : IAlarm
         }
 
         Runs++;
-        host.Run(Handler, request: null, job: this);
+        host.Run(Handler, new(Job: this));
     }
 
     public void OnEnded(Exception? error)

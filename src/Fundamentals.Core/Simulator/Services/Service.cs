@@ -12,6 +12,7 @@ public sealed class Service : Caller
 {
     private readonly ServiceHost _host;
     private readonly Dictionary<object, Handler> _handlers = []; // by the request's text or type
+    private Action? _afterStep;
 
     internal Service(Simulation simulation, ServiceHost host)
         : base(simulation, host.Node.Name) => _host = host;
@@ -137,6 +138,18 @@ public sealed class Service : Caller
     internal void Reject(string advice) => _host.Reject(advice);
 
     internal void Watch(Task work) => _host.Watch(work);
+
+    /// <summary>Runs an action once the current step's code has returned, and before any other code runs.</summary>
+    internal void AfterStep(Action action) => _afterStep += action;
+
+    internal void RunAfterStep()
+    {
+        while (_afterStep is { } actions)
+        {
+            _afterStep = null;
+            actions();
+        }
+    }
 
     internal override bool Allows(string operation)
     {

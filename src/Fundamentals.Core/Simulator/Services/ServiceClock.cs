@@ -14,6 +14,8 @@ internal sealed class ServiceClock(Service app, Node node) : TimeProvider
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
         ArgumentNullException.ThrowIfNull(callback);
+        if (callback.Method.IsDefined(typeof(AsyncStateMachineAttribute), inherit: false))
+            app.Reject("Replace the timer with app.Every. An exception in its async callback would end the process.");
         var timer = new ServiceTimer(app, callback, state);
         timer.Change(dueTime, period);
         return timer;

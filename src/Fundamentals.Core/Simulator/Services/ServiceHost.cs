@@ -40,7 +40,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
 
     public Exception? Surprise => Errors.FirstOrDefault();
 
-    public NodeState DescribeState() => ShownState.Of(App!.ReadState!());
+    public NodeState DescribeState() => ShownState.Of(App!);
 
     public void Start(INode node)
     {
@@ -62,7 +62,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
         if (IsResponse(message))
             App!.Calls[message.Request].Receive(message.Body);
         else if (App!.HandlerOf(message.Body) is { } handler)
-            Run(handler, message, job: null);
+            Run(handler, new Origin(message));
         else
             Reject($"Add a handler with Map. {node.Name} has none for “{message.Body}” from {message.From}.");
         EndStep();
@@ -78,6 +78,8 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     /// <summary>Does what a crash does to async code: it never resumes.</summary>
     public void AbandonWork()
     {
+        if (isDurable && _work.Exists(AwaitChain.AwaitsChannel))
+            Reject("Use AddService for code with a Channel. A durable service's would wake its reader after the crash.");
         App?.AbandonWaits();
         _work.Clear();
     }
@@ -101,30 +103,30 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
         _jobCount++;
     }
 
-    /// <summary>Runs the code of either a request or a job, until it ends or first has to wait.</summary>
-    public void Run(Handler handler, Message? request, Job? job)
+    /// <summary>Runs a handler until it ends or first has to wait.</summary>
+    public void Run(Handler handler, Origin origin)
     {
         object? result;
         try
         {
-            result = handler.Start(request?.Body ?? job!);
+            result = handler.Start(origin.Request?.Body!);
         }
         catch (Exception error)
         {
-            Fail(request, job, error);
+            Fail(origin, error);
             return;
         }
 
         if (handler.ReadResponse is null || result is not Task work)
-            Succeed(request, job, result);
+            Succeed(origin, result);
         else if (work.IsCompleted)
-            Finish(work, handler, request, job);
+            Finish(work, handler, origin);
         else
-            FinishLater(work, handler, request, job);
+            FinishLater(work, handler, origin);
     }
 
     /// <summary>Checks a task for unsupported awaits, as if it were a handler.</summary>
-    public void Watch(Task work) => Run(Handler.OfTask(_ => work), request: null, job: null);
+    public void Watch(Task work) => Run(Handler.OfTask(_ => work), new Origin());
 
     public (Message Message, long Sent) Transmit(string to, object body, long request)
     {
@@ -165,7 +167,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     }
 
     // This uses a callback, because an async method is slow in the browser.
-    private void FinishLater(Task work, Handler handler, Message? request, Job? job)
+    private void FinishLater(Task work, Handler handler, Origin origin)
     {
         var app = App!;
         _work.Add(work);
@@ -173,31 +175,32 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
         {
             if (!app.Allows("Responding"))
                 return;
-            _work.Remove(work);
-            Finish(work, handler, request, job);
+            var isAbandoned = !_work.Remove(work);
+            if (!isAbandoned)
+                Finish(work, handler, origin);
         });
     }
 
-    private void Finish(Task work, Handler handler, Message? request, Job? job)
+    private void Finish(Task work, Handler handler, Origin origin)
     {
         if (work.IsCompletedSuccessfully)
-            Succeed(request, job, handler.ReadResponse!(work));
+            Succeed(origin, handler.ReadResponse!(work));
         else
-            Fail(request, job, work.Exception?.InnerException ?? new TaskCanceledException(work));
+            Fail(origin, work.Exception?.InnerException ?? new TaskCanceledException(work));
     }
 
-    private void Succeed(Message? request, Job? job, object? result)
+    private void Succeed(Origin origin, object? result)
     {
-        Respond(request, result);
-        job?.OnEnded(error: null);
+        Respond(origin.Request, result);
+        origin.Job?.OnEnded(error: null);
     }
 
-    private void Fail(Message? request, Job? job, Exception error)
+    private void Fail(Origin origin, Exception error)
     {
         if (!IsFailedCall(error))
             Report(error);
-        Respond(request, new Refusal(error.Message, HadNoEffect: false));
-        job?.OnEnded(error);
+        Respond(origin.Request, new Refusal(error.Message, HadNoEffect: false));
+        origin.Job?.OnEnded(error);
     }
 
     private void Respond(Message? request, object? result)
@@ -217,11 +220,12 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
 
     private void EndStep()
     {
+        App!.RunAfterStep();
         simulation.CurrentService = null;
 
         // Looking at what each task awaits is slow, and unnecessary while they all have a call or delay to wait for.
         var pool = simulation.Guard.Pool;
-        var mayHaveLeft = _work.Count > App!.Waits.Count || pool is { HasHeard: true };
+        var mayHaveLeft = _work.Count > App.Waits.Count || pool is { HasHeard: true };
         if (!mayHaveLeft)
             return;
         var queuedWork = pool?.TakeAdvice();
@@ -229,4 +233,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
         if ((awaitedWork ?? queuedWork) is { } advice)
             Reject(advice);
     }
+
+    /// <summary>What gets a handler's outcome: the request to respond to, or the job to schedule again.</summary>
+    public readonly record struct Origin(Message? Request = null, Job? Job = null);
 }

@@ -5,7 +5,21 @@ namespace Fundamentals.Simulator;
 /// <summary>Turns what <see cref="Service.Show"/> returns into what a diagram shows.</summary>
 internal static class ShownState
 {
-    public static NodeState Of(object? state) => state as NodeState ?? new NodeState(TextOf(state));
+    public static NodeState Of(Service app)
+    {
+        try
+        {
+            var state = app.ReadState!();
+            return state as NodeState ?? new NodeState(TextOf(state));
+        }
+        catch (Exception error) when (error is not (OperationCanceledException or ThreadInterruptedException))
+        {
+            // Drawing a run must not change it.
+            app.Simulation.Guard.Warnings.Add($"Show {app.Name}",
+                $"{app.Name}'s Show threw {error.GetType().Name}, so its bar is empty there. {error.Message}");
+            return new NodeState(Value: null);
+        }
+    }
 
     private static string? TextOf(object? state)
     {

@@ -1,3 +1,4 @@
+using System.Threading.Channels;
 using Fundamentals.Faults;
 using Fundamentals.Simulator;
 
@@ -17,6 +18,7 @@ public sealed class MistakeTests
             using var taken = new SemaphoreSlim(0);
             await taken.WaitAsync();
         },
+        ["Replace the timer"] = async app => app.Time.CreateTimer(TickAsync, app, 1.Seconds, 1.Seconds),
         ["Call OnStart"] = async app => app.Every(1.Seconds, () => Task.CompletedTask),
         ["Map each request once"] = async app => app.Map("buy", () => 1),
     };
@@ -109,6 +111,21 @@ public sealed class MistakeTests
     [System.Diagnostics.CodeAnalysis.SuppressMessage("Usage", "MA0147", Justification = "It's the mistake under test.")]
     public void AddService_WithAnAsyncStartup_IsRefused() => Assert.Throws<ArgumentException>(
         () => new Simulation(seed: 1).AddService("api", StartAsync));
+
+    [Fact]
+    public void Search_WithAChannelThatWouldOutliveItsReader_IsRefused()
+    {
+        var error = Assert.Throws<SimulationException>(() => Search(sim => sim.AddDurableService("db", db =>
+        {
+            var jobs = Channel.CreateUnbounded<int>(new() { AllowSynchronousContinuations = true });
+            db.OnStart(async () => await jobs.Reader.ReadAsync());
+            db.Every(1.Seconds, () => jobs.Writer.TryWrite(1));
+        })));
+
+        Assert.StartsWith("Use AddService", error.Message);
+    }
+
+    private static async void TickAsync(object? app) => await ((Service)app!).Delay(1.Seconds);
 
     private static async void StartAsync(Service app) => await app.Delay(1.Seconds);
 

@@ -25,6 +25,23 @@ public sealed class ServiceClockTests
     }
 
     [Fact]
+    public void Timer_OfAUserThatAServiceWoke_OutlivesThatService()
+    {
+        var gate = new TaskCompletionSource();
+        _sim.AddService("api", app => app.Every(1.Seconds, () => gate.TrySetResult()));
+        _sim.AddUser("Ann", async _ =>
+        {
+            await gate.Task;
+            await Task.Delay(5.Seconds, _sim);
+        });
+        _sim.At(2.Seconds, () => _sim.Faults.Restart("api"));
+
+        _sim.RunFor(10.Seconds);
+
+        Assert.Equal("Ann finishes", _sim.Outcome);
+    }
+
+    [Fact]
     public void Time_SkewMovesOnlyTheTimeOfDay_AndDriftMovesBoth()
     {
         TimeProvider? clock = null;

@@ -64,20 +64,30 @@ public sealed class ServiceStateTests
     }
 
     [Fact]
-    public void Rule_InAStartup_JudgesOnlyTheCurrentProcess()
+    public void RulesInAStartup_AfterACrash_DropTheHarmButKeepTheGoal()
     {
         _sim.AddService("api", app =>
         {
-            var isReady = false;
-            app.Every(2.Seconds, () => isReady = true);
-            _sim.Eventually("it's ready", () => isReady);
+            var isSaved = false;
+            app.Every(2.Seconds, () => isSaved = true);
+            _sim.Never("saving is overdue", () => !isSaved && _sim.Now > 4.Seconds);
+            _sim.Eventually("its work is saved", () => isSaved);
         });
         _sim.At(1.Seconds, () => _sim.Faults.Restart("api"));
 
-        _sim.RunFor(2.Seconds);
-        Assert.NotNull(_sim.Violation);
-        _sim.RunFor(2.Seconds);
-        Assert.Null(_sim.Violation);
+        _sim.RunFor(10.Seconds);
+
+        Assert.Contains("its work is saved", _sim.Violation);
+    }
+
+    [Fact]
+    public void Show_ThatThrows_WarnsAndLetsTheRunGoOn()
+    {
+        _sim.AddService("api", app => app.Show(() => throw new FormatException()));
+
+        _sim.RunUntilIdle();
+
+        Assert.Contains("api's Show threw", Assert.Single(_sim.Warnings));
     }
 
     [Theory]
