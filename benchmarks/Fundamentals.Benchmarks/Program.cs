@@ -10,6 +10,7 @@ using Fundamentals.Benchmarks.Consensus;
 using Fundamentals.Benchmarks.Diagrams;
 using Fundamentals.Benchmarks.Live;
 using Fundamentals.Benchmarks.Partitioning;
+using Fundamentals.Benchmarks.Releases;
 using Fundamentals.Benchmarks.Replication;
 using Fundamentals.Benchmarks.SimPy;
 using Fundamentals.Benchmarks.Simulator;
@@ -40,6 +41,15 @@ switch (args)
     case ["fault-search", .. var chromium]:
         await FaultSearchCosts.PrintAsync(chromium.FirstOrDefault());
         return;
+    case ["release", var release]:
+        await ReleaseCosts.PrintNativeAsync(release);
+        return;
+    case ["release", var release, var chromium]:
+        await ReleaseCosts.PrintInBrowserAsync(release, chromium);
+        return;
+    case ["release-memory", var release]:
+        await ReleaseCosts.PrintMemoryAsync(release);
+        return;
     case ["checkers"]:
         CheckCosts.Print();
         return;
@@ -63,6 +73,9 @@ switch (args)
         return;
     case ["challenges", var chromium, .. var notebooks]:
         await ChallengeCosts.PrintAsync(chromium, notebooks);
+        return;
+    case ["repairs", var chromium, .. var notebooks]:
+        await ChallengeCosts.PrintRepairsAsync(chromium, notebooks);
         return;
     case [ChallengeCosts.ChildCommand, var notebook, var index]:
         await ChallengeCosts.PrintOneAsync(notebook, int.Parse(index, CultureInfo.InvariantCulture));

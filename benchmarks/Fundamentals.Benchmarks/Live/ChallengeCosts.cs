@@ -35,6 +35,31 @@ internal static class ChallengeCosts
         }
     }
 
+    /// <summary>Prints each repair's CPU time in the browser, and its ratio to the slowest challenge's.</summary>
+    /// <param name="chromium">The browser's executable.</param>
+    /// <param name="notebooks">The solutions of chapters and of at least one challenge.</param>
+    public static async Task PrintRepairsAsync(string chromium, string[] notebooks)
+    {
+        var checks = notebooks.SelectMany(StageCheck.Load).ToList();
+        if (!checks.Exists(check => check.IsChallenge))
+            throw new InvalidOperationException("Also name a notebook in notebooks/challenges/solutions.");
+        await using var browser = await LiveCosts.LaunchAsync(chromium);
+        Console.WriteLine("| Check | CPU s | Ratio to the slowest challenge |\n|---|--:|--:|");
+        var slowest = 0.0;
+        foreach (var stage in checks.Where(check => check.IsChallenge))
+        {
+            var (_, seconds) = await browser.TimeOnFreshPageAsync(stage);
+            slowest = Math.Max(slowest, seconds);
+            Console.WriteLine($"| {stage.Name} | {seconds:F2} | |");
+        }
+
+        foreach (var repair in checks.Where(check => check.IsRepair))
+        {
+            var (_, seconds) = await browser.TimeOnFreshPageAsync(repair);
+            Console.WriteLine($"| {repair.Name} | {seconds:F2} | {seconds / slowest:F2} |");
+        }
+    }
+
     /// <summary>Times one check in this process and prints the result.</summary>
     public static async Task PrintOneAsync(string notebook, int index)
     {

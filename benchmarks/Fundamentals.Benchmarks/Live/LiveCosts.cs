@@ -48,6 +48,18 @@ internal sealed class LiveCosts : IAsyncDisposable
         return new LiveCosts(playwright, browser, await browser.NewBrowserCDPSessionAsync(), new(artifacts, EnginePage.Html));
     }
 
+    /// <summary>Starts an engine that lasts as long as the browser, and has to be its only one.</summary>
+    public async Task<CellTimer> OpenEngineAsync()
+    {
+        var context = await _browser.NewContextAsync();
+        var page = await OpenAndRunAsync(context, ["1 + 1"]);
+        return async code =>
+        {
+            var time = await InBrowserAsync(() => RunOrThrowAsync(page, code));
+            return (time.Processor, await page.LastOutputsAsync());
+        };
+    }
+
     /// <summary>Times each of some cells, in seconds, in a new engine that has started.</summary>
     public async Task<List<(double Clock, double Processor)>> TimeEachAsync(IEnumerable<string> cells)
     {

@@ -9,6 +9,10 @@ namespace Fundamentals.Benchmarks.Live;
 /// <param name="Prerequisites">The setup cell and the declarations above the check, without any earlier check.</param>
 internal sealed partial record StageCheck(string Name, string Code, IReadOnlyList<string> Prerequisites)
 {
+    public bool IsChallenge => Name.StartsWith("Challenge", StringComparison.Ordinal);
+
+    public bool IsRepair => !IsChallenge && Name.Contains(".Repair", StringComparison.Ordinal);
+
     [GeneratedRegex(@"^(?<stage>\w+\.\w+)\.Check\(", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Check { get; }
 
