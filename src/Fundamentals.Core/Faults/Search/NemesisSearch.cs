@@ -1,15 +1,11 @@
 namespace Fundamentals.Faults;
 
 /// <summary>Tries one random schedule from the <see cref="Nemesis"/> for each seed.</summary>
-internal sealed class NemesisSearch(SearchRuns runs, Simulation calm, NemesisOptions given, int? seeds) : ISearchStrategy
+internal sealed class NemesisSearch(SearchRuns runs, Simulation calm, NemesisOptions given)
 {
-    public string Covered => Invariant($"No failure with seeds 1 to {runs.LastSeed:N0}.")
-        + (Options is { HealAtEnd: true } && Options.MaxFaultDuration >= Options.Duration
-            ? $" HealAtEnd cut every fault short at {Code.Words(Options.Start + Options.Duration)}." : "");
+    public const int UsualSeeds = 1000;
 
-    // The default of ten seconds would leave most of a long run without faults.
-    private NemesisOptions Options { get; } = (given.OwnDuration is null && calm.Now / 2 > given.Start + given.Duration
-        ? Widened(given, calm.Now) : given) with
+    public NemesisOptions Options { get; } = WidenToRun(given, calm.Now) with
     {
         Kinds = [.. given.Kinds.Where(runs.Allows)],
         MaxDuplicateDelay = runs.Allows(FaultKind.Duplicate) ? given.MaxDuplicateDelay : TimeSpan.Zero,
@@ -24,31 +20,46 @@ internal sealed class NemesisSearch(SearchRuns runs, Simulation calm, NemesisOpt
         MaxFaultDuration = PartOf(length, 5),
     };
 
-    public IEnumerable<Trial> Trials()
+    /// <summary>Generates a seed's faults, and keeps them within what the model assumes.</summary>
+    public static IEnumerable<ScheduledFault> Generate(ulong seed, Simulation model, NemesisOptions options)
     {
-        foreach (var kind in given.Kinds)
-            runs.Exercised[kind] = 0;
-        for (var seed = 1UL; seed <= (ulong)(seeds ?? 1000); seed++)
+        var totalClockError = TimeSpan.Zero;
+        foreach (var scheduled in Nemesis.Generate(seed, model.Trace.Nodes, options).Faults)
         {
-            var schedule = Nemesis.Generate(seed, calm.Trace.Nodes, Options);
+            var clockError = scheduled.Fault.Offset.Duration() + (scheduled.Length * Math.Abs(scheduled.Fault.Rate));
+            if (totalClockError + clockError > model.MaxClockError)
+                continue;
+            totalClockError += clockError;
+            yield return scheduled.For > model.LongestFault ? scheduled with { For = model.LongestFault } : scheduled;
+        }
+    }
+
+    public void Run(int seeds)
+    {
+        for (var seed = 1UL; seed <= (ulong)seeds && runs.Failed is null; seed++)
+        {
+            var schedule = new FaultSchedule(Generate(seed, calm, Options));
 
             // Inside the run, a fault that these nodes can't take would look like a bug in the scenario.
             foreach (var scheduled in schedule.Faults)
                 calm.Faults.Require(scheduled.Fault);
-            yield return runs.Try(seed, schedule);
+            runs.Try(seed, schedule);
         }
     }
-
-    public string Explain(Trial failed, Trial shrunk) => $"Seed {runs.LastSeed} fails: {shrunk.Failure}\n"
-        + $"It needs {shrunk.Schedule.Faults.Count} of its {failed.Schedule.Faults.Count} faults.\n{runs.DescribeKinds()}";
 
     private static TimeSpan PartOf(TimeSpan length, int divisor) =>
         TimeSpan.FromMilliseconds(Math.Max(1, (long)length.TotalMilliseconds / divisor));
 
-    private static NemesisOptions Widened(NemesisOptions given, TimeSpan length) => given with
+    // The default of ten seconds would leave most of a long run without faults.
+    private static NemesisOptions WidenToRun(NemesisOptions given, TimeSpan length)
     {
-        Duration = (length / 2) - given.Start,
-        MaxFaultDuration = given.MaxFaultDuration == new NemesisOptions().MaxFaultDuration
-            ? SpreadOver(length).MaxFaultDuration : given.MaxFaultDuration,
-    };
+        if (given.OwnDuration is not null || length / 2 <= given.Start + given.Duration)
+            return given;
+        var hasOwnMaximum = given.MaxFaultDuration != new NemesisOptions().MaxFaultDuration;
+        return given with
+        {
+            Duration = (length / 2) - given.Start,
+            MaxFaultDuration = hasOwnMaximum ? given.MaxFaultDuration : SpreadOver(length).MaxFaultDuration,
+        };
+    }
 }

@@ -1,0 +1,100 @@
+namespace Fundamentals.Faults;
+
+/// <summary>Runs a scenario twice without faults, to check that it works and keeps no state between calls.</summary>
+internal static class CalmRun
+{
+    public const string NobodyIsServed = "No client is served.";
+
+    // The first group of a GUID.
+    private const int HexDigitsOfRandomId = 8;
+
+    /// <summary>Returns the first run, which has a failure if the design doesn't even work without faults.</summary>
+    public static Trial Check(SearchRuns runs)
+    {
+        var first = runs.Run(seed: 0, FaultSchedule.Empty, Watch);
+        var sim = first.Simulation;
+        ModelChecks.RequireClientsInside(sim);
+
+        // The second run could change the objects that the first one's messages share with it.
+        var firstFacts = FactsOf(sim).ToList();
+        if (first.Failure is not null && !PassesWithMoreTime(first, runs))
+            return first;
+        var second = runs.Run(seed: 0, FaultSchedule.Empty, Watch);
+        RequireOwnNodes(sim, second.Simulation);
+        RequireSameFacts(firstFacts, FactsOf(second.Simulation));
+        if (second.Failure != first.Failure || second.Simulation.EventCount != sim.EventCount)
+            throw KeepsState("The same run went differently.");
+        if (!sim.GoalHistory!.SequenceEqual(second.Simulation.GoalHistory!))
+            throw KeepsState("In a second run, a goal of sim.Eventually was true at other times.");
+        return first with { Failure = DescribeIfNobodyIsServed(sim.Clients) };
+    }
+
+    public static InvalidOperationException KeepsState(string evidence) => new(
+        "Create every node and variable inside the scenario, so that it keeps no state between calls, "
+        + $"and use the simulation's time and randomness. {evidence}");
+
+    private static void Watch(Simulation sim)
+    {
+        sim.RecordState();
+        sim.GoalHistory = [];
+    }
+
+    // Even without faults, a run can end in the middle of a job.
+    private static bool PassesWithMoreTime(Trial failed, SearchRuns runs) =>
+        failed.Simulation is { StoppedOnTime: true, Trace.Invariants: { HasGoals: true, IsHarmed: false } } sim
+        && runs.Run(seed: 0, new FaultSchedule { RunLength = sim.Now }).Failure is null;
+
+    private static IEnumerable<string> FactsOf(Simulation sim)
+    {
+        foreach (var happened in sim.Trace.Events)
+        {
+            if (happened.Kind is TraceKind.Send)
+                yield return $"{happened.Message}";
+            else if (happened.Kind is TraceKind.Note)
+                yield return $"{happened.Node} {happened.Detail}";
+        }
+
+        foreach (var change in sim.Trace.States)
+            yield return $"{change.Node} shows {change.State.Value}";
+    }
+
+    private static void RequireOwnNodes(Simulation first, Simulation second)
+    {
+        foreach (var (one, other) in first.Nodes.Zip(second.Nodes))
+        {
+            if (ReferenceEquals(one.Machine, other.Machine) && BodyContents.HasMutableFields(one.Machine.GetType()))
+                throw KeepsState($"Two runs shared the node {one.Name}.");
+        }
+    }
+
+    // A key from Guid.NewGuid differs in every run, but carries nothing over from the previous one.
+    private static void RequireSameFacts(IEnumerable<string> first, IEnumerable<string> second)
+    {
+        foreach (var (one, other) in first.Zip(second))
+        {
+            if (one != other && !HasRandomId(one))
+                throw KeepsState($"The same run went differently: first “{one}”, and then “{other}”.");
+        }
+    }
+
+    private static bool HasRandomId(string text)
+    {
+        var digitsInARow = 0;
+        foreach (var character in text)
+        {
+            digitsInARow = char.IsAsciiHexDigit(character) ? digitsInARow + 1 : 0;
+            if (digitsInARow == HexDigitsOfRandomId)
+                return true;
+        }
+
+        return false;
+    }
+
+    private static string? DescribeIfNobodyIsServed(IReadOnlyList<Client> clients)
+    {
+        var unserved = clients.Where(client => client.IsServed is false).Select(client => client.Name).ToList();
+        return unserved.Count == 0 || clients.Any(client => client.IsServed is true)
+            ? null
+            : $"{NobodyIsServed} {string.Join(" and ", unserved)} got only timeouts or errors.";
+    }
+}

@@ -1,0 +1,85 @@
+namespace Fundamentals.Faults;
+
+/// <summary>What the runs of a search have exercised so far.</summary>
+internal sealed class Coverage
+{
+    private readonly HashSet<string> _clockReaders = [];
+    private readonly HashSet<string> _waiters = [];
+    private readonly HashSet<string> _servedClients = [];
+    private readonly int[] _faultCounts = new int[Enum.GetValues<FaultKind>().Length];
+
+    public TimeSpan LongestFault { get; private set; }
+
+    public TimeSpan LargestSkew { get; private set; }
+
+    public bool HasWipedStateMachines { get; private set; }
+
+    public int RunsThatServedEveryone { get; private set; }
+
+    /// <summary>Gets how many runs had each exception, under a key such as "api throws FormatException".</summary>
+    public Dictionary<string, int> Exceptions { get; } = [];
+
+    public int CountOf(FaultKind kind) => _faultCounts[(int)kind];
+
+    public bool HasReadClock(string node) => _clockReaders.Contains(node);
+
+    /// <summary>Says whether a service has ever done more than respond at once.</summary>
+    public bool HasWaited(string service) => _waiters.Contains(service);
+
+    public bool HasServed(string client) => _servedClients.Contains(client);
+
+    public void Add(Trial trial)
+    {
+        var sim = trial.Simulation;
+        foreach (var scheduled in trial.Schedule.Faults)
+        {
+            if (HasBegun(scheduled, sim))
+                AddFault(scheduled);
+        }
+
+        sim.Nodes.ForEach(AddNode);
+        AddClients(sim.Clients);
+    }
+
+    private static bool HasBegun(ScheduledFault scheduled, Simulation sim) => scheduled.Fault.Aim is null
+        ? scheduled.At < sim.Now
+        : sim.Trace.Strikes.Exists(strike => ReferenceEquals(strike.Fault, scheduled.Fault));
+
+    private void AddFault(ScheduledFault scheduled)
+    {
+        var fault = scheduled.Fault;
+        _faultCounts[(int)fault.Kind]++;
+        HasWipedStateMachines |= fault.LoseMemory;
+        if (fault.Kind is FaultKind.Skew)
+            LargestSkew = TimeScale.Max(LargestSkew, fault.Offset.Duration());
+        else if (fault.Kind is not FaultKind.LateStart)
+            LongestFault = TimeScale.Max(LongestFault, scheduled.Length);
+    }
+
+    private void AddNode(Node node)
+    {
+        if (node.HasReadClock)
+            _clockReaders.Add(node.Name);
+        if (node.Service is not { } service)
+            return;
+        if (!service.IsPassive)
+            _waiters.Add(node.Name);
+        foreach (var error in service.Errors)
+        {
+            var key = $"{node.Name} throws {error.GetType().Name}";
+            Exceptions[key] = Exceptions.GetValueOrDefault(key) + 1;
+        }
+    }
+
+    private void AddClients(IReadOnlyList<Client> clients)
+    {
+        foreach (var client in clients)
+        {
+            if (client.IsServed is true)
+                _servedClients.Add(client.Name);
+        }
+
+        if (clients.All(client => client.IsServed is not false))
+            RunsThatServedEveryone++;
+    }
+}

@@ -1,0 +1,55 @@
+namespace Fundamentals.Faults;
+
+/// <summary>The sentences that explain a failure.</summary>
+internal static class FailureReport
+{
+    public static string OfAimed(Trial shrunk, int runNumber)
+    {
+        string[] lines =
+        [
+            Invariant($"Run {runNumber:N0} fails. {shrunk.Failure}"),
+            $"It takes {Summarize(shrunk)}",
+            .. shrunk.Schedule.Faults.Select(scheduled => $"  {Describe(scheduled)}."),
+            .. shrunk.Schedule.Faults.Select(scheduled => AdviceFor(scheduled.Fault, shrunk.Simulation))
+                .OfType<string>().Distinct(),
+        ];
+        return string.Join('\n', lines);
+    }
+
+    public static string OfNemesis(Trial failed, Trial shrunk, IReadOnlyDictionary<FaultKind, int> exercised) =>
+        $"Seed {failed.Seed} fails: {shrunk.Failure}\n"
+        + $"It needs {shrunk.Schedule.Faults.Count} of its {failed.Schedule.Faults.Count} faults.\n"
+        + PassReport.DescribeKinds(exercised);
+
+    private static string Summarize(Trial shrunk)
+    {
+        var faultCount = shrunk.Schedule.Faults.Count(scheduled => scheduled.Fault.Kind is not FaultKind.LateStart);
+        var startsLate = faultCount < shrunk.Schedule.Faults.Count;
+        if (faultCount == 0)
+            return startsLate ? "no fault, only other timing:" : $"no fault, only seed {shrunk.Seed}.";
+        var faults = faultCount == 1 ? "one fault" : $"{faultCount} faults";
+        return startsLate ? $"other timing and {faults}:" : $"{faults}:";
+    }
+
+    private static string Describe(ScheduledFault scheduled)
+    {
+        var (fault, at, length) = scheduled;
+        var duration = length is null ? "" : $", for {Code.Words(length.Value)}";
+        if (fault.Kind is not FaultKind.Skew)
+            return length is null ? $"{fault}" : $"{fault} at {Code.Words(at)}{duration}";
+        var size = Code.Words(fault.Offset.Duration());
+        var isAhead = fault.Offset > TimeSpan.Zero;
+        return at == TimeSpan.Zero
+            ? $"{fault.Nodes[0]}'s clock is {size} {(isAhead ? "ahead" : "behind")}{duration}"
+            : $"{fault.Nodes[0]}'s clock jumps {size} {(isAhead ? "ahead" : "back")} at {Code.Words(at)}{duration}";
+    }
+
+    private static string? AdviceFor(Fault fault, Simulation sim) => fault.Kind switch
+    {
+        FaultKind.LateStart =>
+            $"If that start time is deliberate, say so with sim.AssumeFixedStart({Code.Of(fault.Nodes[0])}).",
+        FaultKind.Skew or FaultKind.Drift when sim.MaxClockError is null =>
+            "If the design relies on better clocks, state its bound with sim.AssumeClocksWithin(maxError).",
+        _ => null,
+    };
+}

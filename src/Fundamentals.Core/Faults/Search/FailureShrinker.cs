@@ -1,0 +1,115 @@
+namespace Fundamentals.Faults;
+
+/// <summary>Reduces a failing run to the faults that it needs, with lengths that are short and round.</summary>
+internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
+{
+    private const int MaxRuns = 500;
+
+    // 10 ms, 20 ms and so on up to 90 ms, then 100 ms, 200 ms and so on.
+    private static readonly TimeSpan[] RoundLengths =
+    [
+        .. from power in Enumerable.Range(1, 6)
+           from digit in Enumerable.Range(1, 9)
+           select (digit * Math.Pow(10, power)).Milliseconds,
+    ];
+
+    private static readonly int[] RoundUnitsMs = [1000, 100, 10, 1];
+
+    private Trial _best = failed;
+
+    private IReadOnlyList<ScheduledFault> Faults => _best.Schedule.Faults;
+
+    /// <summary>Tidies each fault of an aimed search, whose lengths come from a ladder with rungs far apart.</summary>
+    public void TidyFaults()
+    {
+        for (var index = 0; index < Faults.Count; index++)
+        {
+            if (Faults[index].Fault.Kind is FaultKind.LateStart)
+                RoundStart(index);
+            else if (Faults[index].Fault.Kind is FaultKind.Skew)
+                ReduceSkew(index);
+            else
+                Shorten(index);
+        }
+    }
+
+    /// <summary>Removes and halves faults for as long as the run fails, and reruns it with its states.</summary>
+    public Trial Shrink()
+    {
+        var shrinking = new ShrinkSearch(
+            attempt => runs.Run(failed.Seed, ScheduleOf(attempt.Schedule.Faults)).Failure, MaxRuns);
+        var failsAgain = shrinking.Fails(new Attempt(failed.Seed, _best.Schedule, Clients: 0));
+        if (failsAgain)
+        {
+            shrinking.Run();
+            _best = Record(shrinking.Best.Schedule.Faults);
+            _best = Record(Faults.Select(NameRequest));
+        }
+
+        if (!failsAgain || _best.Failure is null)
+            throw CalmRun.KeepsState($"Seed {failed.Seed} failed, but passed when it ran again.");
+        var wasLengthened = _best.Simulation.Now > failed.Schedule.RunLength;
+        return wasLengthened ? _best : _best with { Schedule = new FaultSchedule(Faults) };
+    }
+
+    private void Shorten(int index)
+    {
+        var scheduled = Faults[index];
+        var shorter = RoundLengths.TakeWhile(length => length < scheduled.Length);
+        Replace(index, shorter.Select(length => scheduled.For is null
+            ? scheduled with { Fault = scheduled.Fault with { Delay = length } }
+            : scheduled with { For = length }));
+    }
+
+    private void RoundStart(int index)
+    {
+        var start = Faults[index];
+        Replace(index,
+            from unitMs in RoundUnitsMs
+            let delayMs = Math.Round(start.Fault.Delay.TotalMilliseconds / unitMs) * unitMs
+            select start with { Fault = start.Fault with { Delay = delayMs.Milliseconds } });
+    }
+
+    private void ReduceSkew(int index)
+    {
+        // A clock that stays wrong is easier to follow, but a goal may be judged only after every fault has ended.
+        if (_best.Simulation.Trace.Invariants is { IsHarmed: true })
+            Replace(index, [Faults[index] with { For = null }]);
+        var skew = Faults[index];
+        var offset = skew.Fault.Offset;
+        Replace(index,
+            from size in RoundLengths.TakeWhile(size => size < offset.Duration())
+            select skew with { Fault = Fault.Skew(skew.Fault.Nodes[0], size * Math.Sign(offset.Ticks)) });
+    }
+
+    // The first candidate often wins its race by a tie, and a picture can't show a state that lasts no time.
+    private void Replace(int index, IEnumerable<ScheduledFault> candidates) => _best = candidates
+        .Select(candidate => Record([.. Faults.Take(index), candidate, .. Faults.Skip(index + 1)]))
+        .Where(trial => trial.Failure == failed.Failure)
+        .Take(2)
+        .MinBy(CountFleetingStates) ?? _best;
+
+    private static int CountFleetingStates(Trial trial) =>
+        trial.Simulation.Trace.States.CountBy(change => (change.Node, change.At)).Count(instant => instant.Value > 1);
+
+    // A response's own name, such as "OK" or "int", says little.
+    private ScheduledFault NameRequest(ScheduledFault scheduled)
+    {
+        var trace = _best.Simulation.Trace;
+        if (trace.Strikes.Find(strike => strike.Fault == scheduled.Fault).Sent.Message is not { Request: > 0 } struck)
+            return scheduled;
+        var opposite = trace.Events.Where(happened => happened.Kind is TraceKind.Send).Select(sent => sent.Message!)
+            .Where(message => message.From == struck.To && message.To == struck.From && message.Id < struck.Id)
+            .ToList();
+        if (opposite.Find(message => message.Request == struck.Request) is not { } request)
+            return scheduled;
+        var name = Fault.NameOf(request.Body);
+        var number = opposite.Count(message => message.Id <= request.Id && Fault.NameOf(message.Body) == name);
+        return scheduled with { Fault = scheduled.Fault with { RespondsTo = Fault.Quote(name, number) } };
+    }
+
+    private Trial Record(IEnumerable<ScheduledFault> faults) => runs.Record(failed.Seed, ScheduleOf(faults));
+
+    private FaultSchedule ScheduleOf(IEnumerable<ScheduledFault> faults) =>
+        new(faults) { RunLength = failed.Schedule.RunLength };
+}

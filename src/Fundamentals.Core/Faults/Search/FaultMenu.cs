@@ -1,0 +1,64 @@
+namespace Fundamentals.Faults;
+
+/// <summary>Lists the faults that can strike a target, leaving out those that another one is equivalent to.</summary>
+internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns runs)
+{
+    /// <summary>Lists every kind of fault, with delays and pauses of the given lengths.</summary>
+    public List<ScheduledFault> For(Target target, TimeSpan[] lengths) => For(target, lengths, scale.Outage);
+
+    /// <summary>Lists every kind of fault, all with the same length.</summary>
+    public List<ScheduledFault> For(Target target, TimeSpan length) => For(target, [length], length);
+
+    /// <summary>Says whether a crash could interrupt a node's work or wipe its memory.</summary>
+    public bool HasWork(string name) =>
+        NodeNamed(name) is { } node && (node.Service is not { IsDurable: true } || runs.Coverage.HasWaited(name));
+
+    /// <summary>Crashes a node once it has taken a step, and sent that step's messages.</summary>
+    public static ScheduledFault CrashAfter(Target step, TimeSpan downtime) =>
+        new(Fault.Crash(step.Node), step.At + TimeSpan.FromTicks(1), downtime);
+
+    private List<ScheduledFault> For(Target target, TimeSpan[] lengths, TimeSpan outage)
+    {
+        var faults = target.IsMessage ? ForMessage(target, lengths, outage) : ForStep(target, lengths, outage);
+        return [.. faults.Where(runs.Allows)];
+    }
+
+    private IEnumerable<ScheduledFault> ForMessage(Target message, TimeSpan[] lengths, TimeSpan outage)
+    {
+        yield return message.Aim(FaultKind.Loss);
+        foreach (var length in lengths)
+            yield return message.Aim(FaultKind.Delay, length);
+
+        var isForStateMachine = NodeNamed(message.Receiver) is { Service: null };
+        if (!message.IsResponse || isForStateMachine)
+        {
+            yield return message.Aim(FaultKind.Duplicate, lengths[0]);
+            yield return message.Aim(FaultKind.Duplicate, outage);
+        }
+
+        if (HasWork(message.Node))
+            yield return message.Aim(FaultKind.Crash, lengths[0]);
+    }
+
+    private IEnumerable<ScheduledFault> ForStep(Target step, TimeSpan[] lengths, TimeSpan outage)
+    {
+        var crash = Fault.Crash(step.Node);
+        var pause = Fault.Pause(step.Node);
+        yield return new(crash, step.At, outage);
+
+        // To a database that only responds, a brief crash is a lost message and a brief pause is a delayed one.
+        if (!HasWork(step.Node))
+        {
+            yield return new(pause, step.At, outage);
+            yield break;
+        }
+
+        foreach (var length in lengths)
+            yield return new(pause, step.At, length);
+        yield return new(crash, step.At, lengths[0]);
+        yield return CrashAfter(step, lengths[0]);
+        yield return new(Fault.Isolate(step.Node), step.At, outage);
+    }
+
+    private Node? NodeNamed(string name) => baseline.Nodes.Find(node => node.Name == name);
+}

@@ -1,0 +1,66 @@
+namespace Fundamentals.Faults;
+
+/// <summary>One family of runs, such as every single fault.</summary>
+internal abstract class Phase(AimedSearch search)
+{
+    /// <summary>Gets what a verdict calls its runs, in the plural. Related phases share a name.</summary>
+    public abstract string Name { get; }
+
+    public int RunCount { get; private set; }
+
+    /// <summary>Gets whether it left some of its family untried.</summary>
+    public bool IsSample { get; protected set; }
+
+    /// <summary>Gets its limit, in runs instead of seconds, so that every machine gives the same verdict.</summary>
+    protected abstract int Budget { get; }
+
+    protected AimedSearch Search => search;
+
+    protected TimeScale Scale => search.Scale;
+
+    /// <summary>Gets the budget after the caller's request to look for longer.</summary>
+    protected int MaxRuns => (int)(Budget * search.Effort);
+
+    /// <summary>Runs until a run fails, the budget is spent or nothing is left to try.</summary>
+    public void Run()
+    {
+        foreach (var _ in Trials())
+        {
+            RunCount++;
+            IsSample |= RunCount > MaxRuns;
+            if (search.Runs.Failed is not null || RunCount > MaxRuns)
+                return;
+        }
+    }
+
+    /// <summary>Makes each run only when it's asked for.</summary>
+    protected abstract IEnumerable<Trial> Trials();
+
+    /// <summary>Runs each schedule, unless the caller has left out one of its kinds of fault.</summary>
+    protected IEnumerable<Trial> TryEach(IEnumerable<ScheduledFault[]> schedules) =>
+        schedules.Where(faults => faults.All(search.Runs.Allows)).Select(faults => search.Try(faults));
+
+    /// <summary>Keeps every item if there are few enough, and otherwise an evenly spaced sample.</summary>
+    protected List<T> AtMost<T>(int count, IEnumerable<T> items)
+    {
+        var all = items.ToList();
+        var limit = (int)(count * search.Effort);
+        if (all.Count <= limit)
+            return all;
+        IsSample = true;
+        return [.. Enumerable.Range(0, limit).Select(index => all[(int)((long)index * all.Count / limit)])];
+    }
+
+    /// <summary>Takes one item from each sequence in turn, so that a budget never drops a whole sequence.</summary>
+    protected static IEnumerable<T> InTurns<T>(IEnumerable<IEnumerable<T>> sequences)
+    {
+        var waiting = new Queue<IEnumerator<T>>(sequences.Select(sequence => sequence.GetEnumerator()));
+        while (waiting.TryDequeue(out var sequence))
+        {
+            if (!sequence.MoveNext())
+                continue;
+            yield return sequence.Current;
+            waiting.Enqueue(sequence);
+        }
+    }
+}

@@ -1,0 +1,56 @@
+namespace Fundamentals.Faults;
+
+/// <summary>
+/// Lets one node fall behind, and then takes away the nodes that know better, so that the design has to rely on it.
+/// Neither fault causes the other, so pairs that follow the retries miss this.
+/// </summary>
+internal sealed class LaggingNodes(AimedSearch search) : Phase(search)
+{
+    private const int MaxMessages = 30;
+    private const int NextRequests = 2;
+
+    private static readonly double[] RestartsAtShareOfCut = [0.4, 0.6, 0.8];
+
+    public override string Name => "other combinations";
+
+    protected override int Budget => 120;
+
+    private Trace Calm => Search.Baseline.Trace;
+
+    protected override IEnumerable<Trial> Trials()
+    {
+        var updates = Search.Targets.Where(target => target.IsMessage && Calm.Nodes.Contains(target.Receiver));
+        var schedules = AtMost(MaxMessages, updates).Select(missed => OthersFail(missed).Concat(OthersForget(missed)));
+        return TryEach(InTurns(schedules));
+    }
+
+    // A node misses a message, and the other nodes in use are down when a client's next request comes.
+    private IEnumerable<ScheduledFault[]> OthersFail(Target missed)
+    {
+        if (missed.IsResponse || !Search.Runs.Allows(FaultKind.Loss))
+            yield break;
+        var loss = missed.Aim(FaultKind.Loss);
+        var targets = Search.TargetsAfter(loss, since: TimeSpan.Zero);
+        var requestTimes = targets.Where(target => target.At > missed.At && !Calm.Nodes.Contains(target.Node))
+            .Select(request => request.At).Distinct().Take(NextRequests);
+        foreach (var at in requestTimes)
+        {
+            // Services without a disk stay up, because they have to pass the request on.
+            var others = targets.Where(target => !target.IsMessage && target.At < at).Select(step => step.Node)
+                .Except([missed.Receiver, .. Calm.Forgetful]).ToList();
+            if (others.Count > 0)
+                yield return [loss, .. others.Select(node => new ScheduledFault(Fault.Crash(node), at, Scale.Longest))];
+        }
+    }
+
+    // A link stays cut while the other services restart, and so forget what they have seen.
+    private IEnumerable<ScheduledFault[]> OthersForget(Target missed)
+    {
+        var restarts = (
+            from share in RestartsAtShareOfCut
+            from node in Calm.Forgetful.Except([missed.Node, missed.Receiver])
+            select new ScheduledFault(Fault.Crash(node), missed.At + (Scale.Outage * share), Scale.Brief)).ToList();
+        if (restarts.Count > 0)
+            yield return [new(Fault.Partition([missed.Node], [missed.Receiver]), missed.At, Scale.Outage), .. restarts];
+    }
+}

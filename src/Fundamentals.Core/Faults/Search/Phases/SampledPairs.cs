@@ -1,0 +1,51 @@
+namespace Fundamentals.Faults;
+
+/// <summary>Follows a fault, a late start or a wrong clock with a second fault of any kind.</summary>
+internal sealed class SampledPairs(AimedSearch search) : Phase(search)
+{
+    private const int MaxFirsts = 50;
+
+    // What happens only after a fault is the retry and recovery code, so second faults mostly go there.
+    private const int PreferenceForRecovery = 4;
+
+    private readonly ILookup<Series, int> _usualNumbers =
+        search.Targets.ToLookup(target => target.Series, target => target.Number);
+
+    public override string Name => "other combinations";
+
+    protected override int Budget => 350;
+
+    protected override IEnumerable<Trial> Trials()
+    {
+        IsSample = true;
+        var kinds = Search.Firsts.All.OrderBy(_ => Search.Random.NextDouble()).GroupBy(first => first.Kind);
+        var firsts = InTurns(kinds).Take((int)(MaxFirsts * Search.Effort)).OrderBy(first => first.Scheduled.Length);
+        return TryEach(InTurns(firsts.Select(PairsFor)));
+    }
+
+    private IEnumerable<ScheduledFault[]> PairsFor(FirstFault first)
+    {
+        var targets = Search.TargetsAfter(first.Scheduled, first.At).OrderBy(DrawRank);
+        foreach (var second in InTurns(targets.Select(ShuffledFaultsFor)))
+        {
+            if (!StrikeTheSameMessage(first.Scheduled.Fault, second.Fault))
+                yield return [first.Scheduled, second];
+        }
+    }
+
+    private double DrawRank(Target target)
+    {
+        var isUsual = _usualNumbers[target.Series].Contains(target.Number);
+        return Search.Random.NextDouble() * (isUsual ? PreferenceForRecovery : 1);
+    }
+
+    // An iterator, so that the many targets that never get a turn cost nothing.
+    private IEnumerable<ScheduledFault> ShuffledFaultsFor(Target target)
+    {
+        foreach (var fault in Search.Menu.For(target, Scale.Lengths).OrderBy(_ => Search.Random.NextDouble()))
+            yield return fault;
+    }
+
+    private static bool StrikeTheSameMessage(Fault one, Fault other) => one.Aim is not null
+        && one.Aim == other.Aim && one.Nodes[0] == other.Nodes[0] && one.Others[0] == other.Others[0];
+}

@@ -1,0 +1,30 @@
+namespace Fundamentals.Faults;
+
+/// <summary>
+/// Adds one slow message to each late start. With equal latencies, no request can overtake another, as a whole write
+/// does when it slips between a cache miss's read and its fill.
+/// </summary>
+internal sealed class SlowRaces(AimedSearch search) : Phase(search)
+{
+    private const int MaxStarts = 24;
+    private const int MessagesPerStart = 12;
+
+    public override string Name => "other combinations";
+
+    protected override int Budget => 250;
+
+    // Long enough for several round trips, but too short for a usual timeout.
+    private TimeSpan Delay => TimeScale.Min(150.Milliseconds, Scale.Outage);
+
+    protected override IEnumerable<Trial> Trials()
+    {
+        var starts = Search.Firsts.All.Where(first => first.Kind is FaultKind.LateStart);
+        return TryEach(InTurns(AtMost(MaxStarts, starts).Select(PairsFor)));
+    }
+
+    private IEnumerable<ScheduledFault[]> PairsFor(FirstFault start) =>
+        Search.TargetsAfter(start.Scheduled, start.At - Scale.Brief)
+            .Where(target => target is { IsMessage: true, IsResponse: false })
+            .Take(MessagesPerStart)
+            .Select(request => new[] { start.Scheduled, request.Aim(FaultKind.Delay, Delay) });
+}

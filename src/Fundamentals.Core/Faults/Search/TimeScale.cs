@@ -1,0 +1,51 @@
+namespace Fundamentals.Faults;
+
+/// <summary>How long a search's faults last, judging by the length of the scenario's run without faults.</summary>
+internal sealed class TimeScale
+{
+    private const int TimeoutsPerOutage = 3;
+
+    // A threshold such as "silent for 20 s" leaves no mark in a trace, so a fault's length climbs a ladder instead.
+    private static readonly TimeSpan[] Ladder =
+        [20.Milliseconds, 100.Milliseconds, 500.Milliseconds, 2.Seconds, 10.Seconds, 1.Minutes, 10.Minutes, 1.Hours];
+
+    public TimeScale(Simulation calm)
+    {
+        var shortestOutage = calm.StoppedOnTime ? 2.Milliseconds : TimeoutsPerOutage * calm.Options.CallTimeout;
+        var usualOutage = Max(calm.Now / 2, shortestOutage);
+        CalmLength = calm.Now;
+        RunLength = calm.StoppedOnTime ? calm.Now : null;
+        Horizon = 2 * usualOutage;
+
+        // Only a run that ends on time can be lengthened, so that a fault may outlast it.
+        Longest = calm.LongestFault ?? Max(usualOutage, (2 * RunLength) ?? TimeSpan.Zero);
+        Outage = Min(usualOutage, Longest);
+        Lengths = LadderUpTo(Outage);
+    }
+
+    public TimeSpan CalmLength { get; }
+
+    /// <summary>Gets the time at which the scenario ends, or null if it ends when its work is done.</summary>
+    public TimeSpan? RunLength { get; }
+
+    /// <summary>Gets how long after one fault the next one may strike.</summary>
+    public TimeSpan Horizon { get; }
+
+    /// <summary>Gets the length of a quick restart.</summary>
+    public TimeSpan Brief => Lengths[0];
+
+    /// <summary>Gets a length that outlasts a few timeouts.</summary>
+    public TimeSpan Outage { get; }
+
+    /// <summary>Gets a length that should outlast every timeout, lease and series of retries.</summary>
+    public TimeSpan Longest { get; }
+
+    /// <summary>Gets the lengths from <see cref="Brief"/> to <see cref="Outage"/>.</summary>
+    public TimeSpan[] Lengths { get; }
+
+    public static TimeSpan[] LadderUpTo(TimeSpan top) => [.. Ladder.Where(rung => rung < top), top];
+
+    public static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;
+
+    public static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;
+}

@@ -1,0 +1,74 @@
+namespace Fundamentals.Simulator;
+
+// What a model tells a fault search about its assumptions, and the extra time that a search gives its goals.
+public sealed partial class Simulation
+{
+    private readonly List<string> _users = [];
+    private readonly List<string> _fixedStarts = [];
+
+    internal TimeSpan? MaxClockError { get; private set; }
+
+    internal TimeSpan? LongestFault { get; private set; }
+
+    /// <summary>Gets or sets whether each goal was true after each early event, or null if that isn't kept.</summary>
+    internal List<bool>? GoalHistory { get; set; }
+
+    /// <summary>Tells a <see cref="FaultSearch"/> not to start these users later, because their time matters.</summary>
+    /// <param name="users">The names of users that have been added.</param>
+    /// <exception cref="ArgumentException">There is no name, or one is unknown.</exception>
+    public void AssumeFixedStart(params string[] users)
+    {
+        ArgumentNullException.ThrowIfNull(users);
+        if (users.Length == 0)
+            throw new ArgumentException("Name the users whose start is fixed.", nameof(users));
+        foreach (var user in users)
+            _fixedStarts.Add(Network.Find(user).Name);
+    }
+
+    /// <summary>Tells a <see cref="FaultSearch"/> how wrong the design allows its nodes' clocks to be.</summary>
+    /// <param name="maxError">
+    /// The most by which two clocks differ, or one clock jumps. Must not be negative. Default: twice the run's length.
+    /// </param>
+    public void AssumeClocksWithin(TimeSpan maxError) =>
+        MaxClockError = Require.NotNegative(maxError, nameof(maxError));
+
+    /// <summary>Tells a <see cref="FaultSearch"/> how long one delay, pause, crash or partition can last.</summary>
+    /// <param name="longest">
+    /// The longest fault, which the search also tries. Must be positive. Default: twice the run's length.
+    /// </param>
+    public void AssumeFaultsLastUpTo(TimeSpan longest) => LongestFault = Require.Positive(longest, nameof(longest));
+
+    internal bool IsUser(string name) => _users.Contains(name);
+
+    internal bool MayStartLate(string name) => IsUser(name) && !_fixedStarts.Contains(name);
+
+    /// <summary>Runs on while a goal is false, because the end of a run may fall in the middle of a job.</summary>
+    private void WaitForGoals()
+    {
+        if (Faults.GracePeriod is not { } grace || Trace.Invariants is not { IsWaitingForGoal: true } rules)
+            return;
+
+        // A goal can also be true only in the middle of a job, so it counts when the services are at rest.
+        var hasRested = false;
+        RunOn(grace, () =>
+        {
+            var isResting = !Nodes.Exists(static node => node is { IsRunning: true, Service.IsBusy: true });
+            hasRested |= isResting;
+            return !isResting || rules.IsWaitingForGoal;
+        });
+
+        // A service with an endless loop never rests.
+        if (!hasRested)
+            RunOn(grace, () => rules.IsWaitingForGoal);
+    }
+
+    private void RunOn(TimeSpan limit, Func<bool> shouldContinue)
+    {
+        var end = (Now + limit).Ticks;
+        RunLoop(shouldContinue, end);
+        Guard.RequireNobodyLeft();
+        if (!_events.HasDue(end))
+            _now = end;
+        StoppedOnTime = true;
+    }
+}
