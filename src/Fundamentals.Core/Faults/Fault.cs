@@ -34,8 +34,8 @@ public sealed record Fault
     public double Rate { get; private init; }
 
     /// <summary>
-    /// Gets how late a duplicate or a delayed message is, or how long a node that crashes before sending stays down;
-    /// zero for any other fault.
+    /// Gets how late a duplicate, a delayed message or a user is, or how long a node that crashes before sending stays
+    /// down; zero for any other fault.
     /// </summary>
     public TimeSpan Delay { get; internal init; }
 
@@ -44,6 +44,9 @@ public sealed record Fault
 
     /// <summary>Gets which message from its node to the other one it strikes, or null if it isn't aimed at one.</summary>
     internal (string? Message, int Number)? Aim { get; private init; }
+
+    /// <summary>Gets the quoted request whose response it struck in a search. Only its description uses this.</summary>
+    internal string? RespondsTo { get; init; }
 
     /// <inheritdoc cref="FaultInjector.Partition(IEnumerable{string}, IEnumerable{string})"/>
     public static Fault Partition(IEnumerable<string> group, IEnumerable<string> others) =>
@@ -111,6 +114,15 @@ public sealed record Fault
         string from, string to, TimeSpan downtime, string? message = null, int number = 1) =>
         Aimed(FaultKind.Crash, from, to, downtime, message, number);
 
+    /// <summary>
+    /// Makes a user start later than the scenario says. Nothing fails, so the trace has no event for it. Begin it
+    /// before the simulation first runs.
+    /// </summary>
+    /// <param name="user">A client that was added as a user.</param>
+    /// <param name="delay">How much later it starts. Must not be negative.</param>
+    public static Fault StartLate(string user, TimeSpan delay) =>
+        new(FaultKind.LateStart, [user]) { Delay = Require.NotNegative(delay, nameof(delay)) };
+
     /// <summary>Compares all properties, and the groups name by name in order.</summary>
     /// <param name="other">The fault to compare with.</param>
     public bool Equals(Fault? other) =>
@@ -126,6 +138,8 @@ public sealed record Fault
     {
         if (Aim is var (message, number))
             return AimedCode(message, number);
+        if (Kind is FaultKind.LateStart)
+            return $"Fault.StartLate({Code.Of(Nodes[0])}, {Code.Of(Delay)})";
         var arguments = Kind switch
         {
             FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Hold => $"{Code.Of(Nodes)}, {Code.Of(Others)}",
@@ -144,6 +158,8 @@ public sealed record Fault
     {
         if (Aim is var (message, number))
             return AimedText(message, number);
+        if (Kind is FaultKind.LateStart)
+            return $"{Nodes[0]} starts {Code.ExactWords(Delay)} later";
         var extent = Kind switch
         {
             FaultKind.Partition => $" | {string.Join(" ", Others)}",
@@ -174,16 +190,23 @@ public sealed record Fault
         return new(kind, [from], [to]) { Delay = Require.NotNegative(delay, nameof(delay)), Aim = (message, number) };
     }
 
+    internal static string Quote(string? message, int number) =>
+        (message is null ? "message" : $"“{message}”") + (number > 1 ? $" no. {number}" : "");
+
     private string AimedText(string? message, int number)
     {
-        var name = (message is null ? "message" : $"“{message}”") + (number > 1 ? $" no. {number}" : "");
-        var (from, to, delay) = (Nodes[0], Others[0], Code.Words(Delay));
+        var name = Quote(message, number);
+        var from = Nodes[0];
+        var to = Others[0];
+        var delay = Code.Words(Delay);
+        var what = RespondsTo is null ? $"{name} from {from} to {to}" : $"{from}'s response to {RespondsTo} from {to}";
+        var sends = RespondsTo is null ? $"sends {name} to {to}" : $"responds to {RespondsTo} from {to}";
         return Kind switch
         {
-            FaultKind.Loss => $"{name} from {from} to {to} is lost",
-            FaultKind.Delay => $"{name} from {from} to {to} arrives {delay} late",
-            FaultKind.Duplicate => $"{name} from {from} to {to} arrives again {delay} later",
-            _ => $"{from} crashes just before it sends {name} to {to}, and is down for {delay}",
+            FaultKind.Loss => $"{what} is lost",
+            FaultKind.Delay => $"{what} arrives {delay} late",
+            FaultKind.Duplicate => $"{what} arrives again {delay} later",
+            _ => $"{from} crashes just before it {sends}, and is down for {delay}",
         };
     }
 
@@ -238,6 +261,9 @@ public enum FaultKind
 
     /// <summary>One message is late. The nemesis doesn't generate this. See <see cref="Fault.DelayMessage"/>.</summary>
     Delay,
+
+    /// <summary>A user starts later. The nemesis doesn't generate this. See <see cref="Fault.StartLate"/>.</summary>
+    LateStart,
 }
 
 /// <summary>

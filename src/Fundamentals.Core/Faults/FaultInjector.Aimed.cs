@@ -1,6 +1,6 @@
 namespace Fundamentals.Faults;
 
-// The faults that strike a single message, and the time that a system gets to recover from a schedule.
+// The faults that strike a single message or user, and the time that a system gets to recover from a schedule.
 public sealed partial class FaultInjector
 {
     private static readonly DeliveryDecision Lost = DeliveryDecision.Drop("lost");
@@ -12,6 +12,26 @@ public sealed partial class FaultInjector
 
     /// <summary>Gets whether a fault has been aimed at any message.</summary>
     internal bool IsAiming => _aimed.Count > 0;
+
+    /// <summary>Gets how much longer a finished run may go on to meet its goals, or null if it may not.</summary>
+    /// <remarks>A lease that was stamped by a fast clock lasts that much longer.</remarks>
+    internal TimeSpan? GracePeriod => _simulation.Now >= _runLength ? _runLength + LargestSkew() : null;
+
+    /// <summary>Returns how long a user waits before it starts, and lengthens the run if that's late.</summary>
+    internal TimeSpan PlanStart(string user, TimeSpan after)
+    {
+        foreach (var begun in _history)
+        {
+            if (!begun.Matches(FaultKind.LateStart, user))
+                continue;
+            after += begun.Fault.Delay;
+
+            // A late user gets as much time as one who is on time.
+            AllowRecovery(_runLength, begun.Fault.Delay + (_runLength.GetValueOrDefault() / 2));
+        }
+
+        return after;
+    }
 
     /// <summary>Decides what the aimed faults do to a message that is being sent. Returns null if none strikes it.</summary>
     internal DeliveryDecision? Strike(Link link, Message message, long sent)
@@ -40,18 +60,22 @@ public sealed partial class FaultInjector
     }
 
     /// <summary>Notes when a fault will be over. See <see cref="FaultSchedule.RunLength"/>.</summary>
-    internal void AllowRecovery(TimeSpan? runLength, TimeSpan end) =>
-        (_runLength, _calmSince) = (runLength ?? _runLength, end > _calmSince ? end : _calmSince);
+    internal void AllowRecovery(TimeSpan? runLength, TimeSpan end)
+    {
+        _runLength = runLength ?? _runLength;
+        _calmSince = TimeScale.Max(_calmSince, end);
+    }
 
     /// <summary>Returns the time until which a run that has just stopped must go on, which may be in the past.</summary>
-    internal TimeSpan EndOfRecovery()
-    {
-        if (_runLength is not { } length || _simulation.Now < length)
-            return default;
+    internal TimeSpan EndOfRecovery() =>
+        _runLength is { } length && _simulation.Now >= length ? _calmSince + (length / 2) : default;
 
-        // An early fault can shift a job's last run to the very end, so an unmet goal always gets more time.
-        var isUnmet = _simulation.Trace.Invariants?.Violation is { Step: null };
-        return (isUnmet && _calmSince < length ? length : _calmSince) + (length / 2);
+    private TimeSpan LargestSkew()
+    {
+        var largest = TimeSpan.Zero;
+        foreach (var begun in _history)
+            largest = TimeScale.Max(largest, begun.Fault.Offset.Duration());
+        return largest;
     }
 
     private void CrashFor(string node, TimeSpan downtime)

@@ -180,6 +180,8 @@ public sealed partial class FaultInjector
         _simulation.Guard.Loop.RequireNotElsewhere("A fault");
         var active = new ActiveFault(this, _history.Count + 1, fault, _simulation.Now);
         _history.Add(active);
+        if (fault.Kind is FaultKind.LateStart)
+            return active;
         (fault.Aim is null ? _active : _aimed).Add(active);
         if (fault.Aim is not null)
             return active;
@@ -197,7 +199,9 @@ public sealed partial class FaultInjector
         ArgumentNullException.ThrowIfNull(fault);
         foreach (var name in fault.Nodes.Concat(fault.Others))
             _simulation.Network.Find(name);
-        if (fault.Others.Count > 0 && fault.Kind != FaultKind.Crash)
+        if (fault.Kind is FaultKind.LateStart && !_simulation.IsUser(fault.Nodes[0]))
+            throw new ArgumentException($"Only a user can start late, and {fault.Nodes[0]} isn't one.", nameof(fault));
+        if (fault.Kind is FaultKind.LateStart || (fault.Others.Count > 0 && fault.Kind != FaultKind.Crash))
             return;
         var node = Target(fault).Node
             ?? throw new ArgumentException($"{fault.Kind} is for nodes, and {fault.Nodes[0]} is a client. A client can be "

@@ -6,6 +6,9 @@ namespace Fundamentals.Faults;
 /// <param name="For">How long it lasts, or null if it never ends. Must not be negative.</param>
 public sealed record ScheduledFault(Fault Fault, TimeSpan At, TimeSpan? For = null)
 {
+    /// <summary>Gets how long it lasts, or how late its message or user is.</summary>
+    internal TimeSpan Length => For ?? Fault.Delay;
+
     /// <summary>Returns a C# expression that creates this entry.</summary>
     public string ToCode() => $"new({Fault.ToCode()}, At: {Code.Of(At)}{(For is { } length ? $", For: {Code.Of(length)}" : "")})";
 }
@@ -38,7 +41,8 @@ public sealed class FaultSchedule
 
     /// <summary>
     /// Gets the time at which the scenario ends, if late faults should lengthen it. A RunFor or RunUntil that reaches
-    /// this time goes on until every fault has been over for half as long. Default: null, which never lengthens a run.
+    /// this time goes on until every fault has been over for half as long, and then for up to as long again while a
+    /// goal of <see cref="Simulation.Eventually"/> is false. Default: null, which never lengthens a run.
     /// </summary>
     public TimeSpan? RunLength { get; init; }
 
@@ -63,8 +67,7 @@ public sealed class FaultSchedule
         simulation.Faults.AllowRecovery(RunLength, End);
         foreach (var (fault, at, length) in Faults)
         {
-            // An aimed fault counts messages, so it mustn't queue behind the nodes that send one as they start.
-            if (fault.Aim is not null && at == simulation.Now)
+            if (at == simulation.Now && MustPrecedeStarts(fault, simulation))
                 Begin();
             else
                 simulation.At(at, Begin);
@@ -81,7 +84,7 @@ public sealed class FaultSchedule
     /// <summary>Returns a C# expression that creates this schedule.</summary>
     public string ToCode()
     {
-        if (Faults.Count == 0)
+        if (Faults.Count == 0 && RunLength is null)
             return "FaultSchedule.Empty";
         var faults = string.Concat(Faults.Select(fault => $"\n    {fault.ToCode()},"));
         var initializer = RunLength is { } length ? $" {{ RunLength = {Code.Of(length)} }}" : "";
@@ -90,6 +93,15 @@ public sealed class FaultSchedule
 
     /// <summary>Returns the schedule as C# code.</summary>
     public override string ToString() => ToCode();
+
+    // A node may send a message or read its clock as it starts, so these faults mustn't queue behind that.
+    private static bool MustPrecedeStarts(Fault fault, Simulation simulation)
+    {
+        var isFirstEvent = simulation.EventCount == 1 && simulation.Guard.Loop.IsRunning;
+        return fault.Aim is not null
+            || fault.Kind is FaultKind.LateStart
+            || (fault.Kind is FaultKind.Skew && isFirstEvent);
+    }
 }
 
 /// <summary>Formats values as C# expressions.</summary>
@@ -104,6 +116,10 @@ internal static class Code
     /// <summary>Writes a time for a sentence instead.</summary>
     public static string Words(TimeSpan time) =>
         time.TotalSeconds < 1 ? Invariant($"{time.TotalMilliseconds:0.#} ms") : Invariant($"{time.TotalSeconds:0.##} s");
+
+    /// <summary>Also keeps the fractions of a millisecond that decide a race.</summary>
+    public static string ExactWords(TimeSpan time) =>
+        time.TotalSeconds < 1 ? Words(time) : Invariant($"{time.TotalSeconds:0.####} s");
 
     /// <summary>Uses whole milliseconds if that is exact, and ticks otherwise.</summary>
     public static string Of(TimeSpan time) => time.Ticks % TimeSpan.TicksPerMillisecond == 0

@@ -9,17 +9,23 @@ public sealed partial class FaultSearch
     private readonly SearchRuns _runs;
     private readonly string _scenarioCode;
     private readonly bool _returnsFailure;
+    private readonly SortedDictionary<FaultKind, int> _exercised = [];
     private Trial _shown;
-    private string _story = "";
+    private string _report = "";
 
-    private FaultSearch(SearchRuns runs, string code, bool returnsFailure) =>
-        (_runs, _scenarioCode, _returnsFailure, _shown) = (runs, code, returnsFailure, runs.RunWithoutFaults());
+    private FaultSearch(SearchRuns runs, string scenarioCode, bool returnsFailure)
+    {
+        _runs = runs;
+        _scenarioCode = scenarioCode;
+        _returnsFailure = returnsFailure;
+        _shown = CalmRun.Check(runs);
+    }
 
     /// <summary>Gets what went wrong, or null if every run passed.</summary>
     public string? Failure => _shown.Failure;
 
     /// <summary>Gets the last seed that ran, which is the failing one if there is one. Seed 0 has no faults.</summary>
-    public ulong Seed { get; private set; }
+    public ulong Seed => _runs.LastSeed;
 
     /// <summary>Gets the faults that the failure needs, or none if every run passed.</summary>
     public FaultSchedule Schedule => _shown.Schedule;
@@ -28,11 +34,15 @@ public sealed partial class FaultSearch
     public Trace Trace => _shown.Simulation.Trace;
 
     /// <summary>Gets how many faults of each requested kind began during the search. A 0 means it wasn't tested.</summary>
-    public IReadOnlyDictionary<FaultKind, int> Exercised => _runs.Exercised;
+    public IReadOnlyDictionary<FaultKind, int> Exercised => _exercised;
+
+    /// <summary>Gets the failing seed's run without faults, for comparison, or null if no fault is to blame.</summary>
+    internal Trace? CalmTrace { get; private set; }
 
     /// <summary>
-    /// Searches for the simplest faults that break a scenario's invariants. It aims single faults at the messages and
-    /// steps of a run without any, then tries pairs, and then random schedules. The result is the same on every machine.
+    /// Searches for the simplest faults that break a scenario's invariants. It aims late starts, single faults, wrong
+    /// clocks and combinations at a run without any, and then tries random schedules. The result is the same on every
+    /// machine.
     /// </summary>
     /// <param name="scenario">
     /// Adds nodes and clients to the given simulation, states its rules and runs it. An exception counts as a failure,
@@ -40,7 +50,8 @@ public sealed partial class FaultSearch
     /// </param>
     /// <param name="faults">Replaces that search with the nemesis's random schedules for these options.</param>
     /// <param name="seeds">
-    /// How many seeds get random schedules. Must be positive. Default: 1,000, or 200 in an aimed search of services.
+    /// How many seeds get random schedules. Must be positive. Default: 1,000, or 100 in an aimed search of services.
+    /// More than that raises the limits on pairs and the other aimed runs in proportion.
     /// </param>
     /// <param name="without">The kinds of fault to leave out, such as <c>[FaultKind.Duplicate]</c>.</param>
     /// <param name="cancellationToken">Stops the search before its next run.</param>
@@ -82,7 +93,7 @@ public sealed partial class FaultSearch
     public Simulation Replay(Action<Simulation> scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        var sim = SearchRuns.Create(_shown.Simulation.Seed, Schedule);
+        var sim = SearchRuns.Create(_shown.Seed, Schedule);
         sim.RecordState();
         scenario(sim);
         return sim;
@@ -98,9 +109,9 @@ public sealed partial class FaultSearch
         var (type, check) = _returnsFailure
             ? ("Func<Simulation, string?>", "Assert.Null(scenario(sim));")
             : ("Action<Simulation>", "scenario(sim);");
-        if (Trace.Invariants is not null)
+        if (Trace.Invariants is not null || _shown.Simulation.Violation is not null)
             check += "\n    Assert.Null(sim.Violation);";
-        if (failure.StartsWith(SearchRuns.NobodyIsServed, StringComparison.Ordinal))
+        if (failure.StartsWith(CalmRun.NobodyIsServed, StringComparison.Ordinal))
             check += "\n    Assert.Contains(sim.Clients, client => client.IsServed is true);";
         return $$"""
             [Fact]
@@ -117,7 +128,7 @@ public sealed partial class FaultSearch
     }
 
     /// <summary>Says what failed and which faults that needs, or else what the search did and didn't cover.</summary>
-    public override string ToString() => Seed == 0 ? $"The scenario fails without any fault: {Failure}" : _story;
+    public override string ToString() => Seed == 0 ? $"The scenario fails without any fault: {Failure}" : _report;
 
     private FaultSearch Search(NemesisOptions? faults, int? seeds, string parameter)
     {
@@ -131,16 +142,52 @@ public sealed partial class FaultSearch
                 + "for the nemesis, and then run it. Model a client that may crash or pause as a service.", parameter);
         }
 
-        ISearchStrategy strategy = faults is null ? new AimedSearch(_runs, calm, seeds)
-            : new NemesisSearch(_runs, calm, faults, seeds);
-        var failed = strategy.Trials().FirstOrDefault(trial => trial.Failure is not null);
-        Seed = _runs.LastSeed;
-        if (failed is not null)
-            _shown = _runs.Shrink(failed);
-        var caveat = _returnsFailure || Trace.Invariants is not null ? ""
-            : " The scenario never calls sim.Never, so only an exception could have failed it.";
-        _story = failed is null ? $"{strategy.Covered}{caveat}\n{_runs.Describe(calm)}" : strategy.Explain(failed, _shown);
+        _report = faults is null ? RunPhases(calm, seeds) : RunNemesis(calm, faults, seeds);
         _runs.ShowProgress("Searched");
+        if (Failure is null)
+            ModelChecks.RequireEveryPartRan(calm);
         return this;
+    }
+
+    private string RunPhases(Simulation calm, int? seeds)
+    {
+        var search = new AimedSearch(_runs, calm, seeds);
+        search.Run();
+        CountFaults(requested: Enum.GetValues<FaultKind>());
+        if (_runs.Failed is not { } failed)
+            return new PassReport(_runs, calm, _returnsFailure).OfAimed(search);
+        RecordCalmTrace(failed);
+        var shrinker = new FailureShrinker(_runs, failed);
+        shrinker.TidyFaults();
+        _shown = shrinker.Shrink();
+        return FailureReport.OfAimed(_shown, _runs.Count);
+    }
+
+    private string RunNemesis(Simulation calm, NemesisOptions faults, int? seeds)
+    {
+        var search = new NemesisSearch(_runs, calm, faults);
+        search.Run(seeds ?? NemesisSearch.UsualSeeds);
+        CountFaults(requested: faults.Kinds);
+        if (_runs.Failed is not { } failed)
+            return new PassReport(_runs, calm, _returnsFailure).OfNemesis(search.Options, Exercised);
+        RecordCalmTrace(failed);
+        _shown = new FailureShrinker(_runs, failed).Shrink();
+        return FailureReport.OfNemesis(failed, _shown, Exercised);
+    }
+
+    private void RecordCalmTrace(Trial failed)
+    {
+        var calm = _runs.Record(failed.Seed, new FaultSchedule { RunLength = failed.Schedule.RunLength });
+        CalmTrace = calm.Failure is null ? calm.Simulation.Trace : null;
+    }
+
+    private void CountFaults(IReadOnlyList<FaultKind> requested)
+    {
+        foreach (var kind in Enum.GetValues<FaultKind>())
+        {
+            var count = _runs.Coverage.CountOf(kind);
+            if (count > 0 || requested.Contains(kind))
+                _exercised[kind] = count;
+        }
     }
 }

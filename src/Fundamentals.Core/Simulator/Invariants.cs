@@ -3,6 +3,9 @@ namespace Fundamentals.Simulator;
 /// <summary>What must never happen in a run, what must be true at its end, and the first rule that broke.</summary>
 internal sealed class Invariants(Simulation simulation)
 {
+    // A goal can be expensive, such as a check of a whole history.
+    private const int MaxGoalHistory = 500;
+
     private readonly List<(string What, Func<bool> Happens)> _harms = [];
     private readonly List<(string What, Func<bool> IsTrue)> _goals = [];
     private Violation? _harm;
@@ -11,6 +14,11 @@ internal sealed class Invariants(Simulation simulation)
         : _goals.Find(goal => !goal.IsTrue()).What is { } unmet ? Now($"“{unmet}” is still false at the end") : null);
 
     public bool HasGoals => _goals.Count > 0;
+
+    public bool IsHarmed => _harm is not null;
+
+    /// <summary>Gets whether more time could still turn the verdict into a pass.</summary>
+    public bool IsWaitingForGoal => !IsHarmed && _goals.Exists(static goal => !goal.IsTrue());
 
     /// <summary>Gets the verdict as a sentence.</summary>
     public string Verdict => (Violation?.What, _harms) switch
@@ -31,11 +39,26 @@ internal sealed class Invariants(Simulation simulation)
 
     public void Check()
     {
+        if (simulation.GoalHistory is { Count: < MaxGoalHistory } history)
+            history.AddRange(_goals.Select(static goal => IsTrueYet(goal.IsTrue)));
         for (var i = 0; _harm is null && i < _harms.Count; i++)
         {
             // Between the end of a crash and the node's start, its fields still describe the dead process.
             if (_harms[i].Happens() && !simulation.Nodes.Exists(node => node.IsRestarting))
                 _harm = Now(_harms[i].What);
+        }
+    }
+
+    // A goal is written for the end of a run, so it may read something that doesn't exist yet.
+    private static bool IsTrueYet(Func<bool> goal)
+    {
+        try
+        {
+            return goal();
+        }
+        catch (Exception error) when (error is not ThreadInterruptedException)
+        {
+            return false;
         }
     }
 

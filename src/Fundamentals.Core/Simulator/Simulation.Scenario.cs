@@ -25,9 +25,10 @@ public sealed partial class Simulation
 
     /// <summary>
     /// Gets the first thing that happened although it must <see cref="Never"/> happen, or else the first that isn't
-    /// true although it must be <see cref="Eventually"/>. It's null if all is well.
+    /// true although it must be <see cref="Eventually"/>, or else an assertion that failed in a service. It's null if
+    /// all is well.
     /// </summary>
-    public string? Violation => Trace.Invariants?.Violation?.What;
+    public string? Violation => Trace.Invariants?.Violation?.What ?? FailedAssertions.FirstIn(Nodes);
 
     /// <summary>
     /// Adds a client that stands for a person. A timeout or an error that its script doesn't catch becomes its
@@ -53,7 +54,7 @@ public sealed partial class Simulation
         ArgumentOutOfRangeException.ThrowIfLessThan(after, TimeSpan.Zero);
         var user = AddClient(name, async client =>
         {
-            await client.Delay(after);
+            await client.Delay(Faults.PlanStart(name, after));
             try
             {
                 client.Result = await script(client) ?? "";
@@ -69,6 +70,7 @@ public sealed partial class Simulation
         });
         user.Result = "hasn't finished";
         user.ReturnsRefusals = false;
+        _users.Add(name);
         return user;
     }
 
@@ -120,12 +122,14 @@ public sealed partial class Simulation
 
     /// <summary>States what must be true when the run has ended. You can call it before or after the run.</summary>
     /// <param name="what">The goal, such as "every order is paid or canceled".</param>
-    /// <param name="isTrue">Is called whenever the verdict is read, but not during a run.</param>
+    /// <param name="isTrue">Is called for the verdict, and by a search also earlier. It must change nothing.</param>
     public void Eventually(string what, Func<bool> isTrue)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(what);
         ArgumentNullException.ThrowIfNull(isTrue);
         (Trace.Invariants ??= new(this)).AddGoal(what, AsRule(isTrue, outlivesCrash: true));
+        if (StoppedOnTime)
+            WaitForGoals();
     }
 
     /// <summary>Says whether a node has started and hasn't crashed since. A paused or isolated node is up.</summary>

@@ -64,9 +64,17 @@ public sealed partial class Simulation
 
     private void RunOn(TimeSpan limit, Func<bool> shouldContinue)
     {
-        var end = (Now + limit).Ticks;
-        RunLoop(shouldContinue, end);
-        Guard.RequireNobodyLeft();
+        var start = Now;
+        long end;
+        do
+        {
+            // An aimed fault can still strike during this time, and then the wait begins again.
+            start = TimeScale.Max(start, Faults.EndOfRecovery());
+            end = (start + limit).Ticks;
+            RunLoop(shouldContinue, end);
+            Guard.RequireNobodyLeft();
+        }
+        while (Faults.EndOfRecovery() > start);
         if (!_events.HasDue(end))
             _now = end;
         StoppedOnTime = true;

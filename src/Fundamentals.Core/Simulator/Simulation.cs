@@ -223,6 +223,7 @@ public sealed partial class Simulation : TimeProvider
             time = Faults.EndOfRecovery();
         }
         while (time > Now);
+        WaitForGoals();
     }
 
     /// <summary>Runs for a span of virtual time, then advances the clock to the end of that span.</summary>

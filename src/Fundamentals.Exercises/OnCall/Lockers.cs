@@ -62,7 +62,6 @@ internal static class Lockers
     {
         Original = Original,
         Scenario = RunBookings,
-        LuckySeeds = 60,
         Promise = $"every parcel gets a locker from 1 to {Count} in the end, and no two parcels get the same one",
         WhenSolved = "Here is what that costs. Can both customers be served while either database is down?",
     };

@@ -23,7 +23,8 @@ internal static class RepairCosts
         var isRegional = calm[0].Simulation.Clients.Any(client => client.Home != "");
         foreach (var node in calm[0].Simulation.Trace.Nodes)
         {
-            var outage = LongOutages.FromTheStart(isRegional ? Fault.Isolate(node) : Fault.Crash(node));
+            var fault = isRegional ? Fault.Isolate(node) : Fault.Crash(node);
+            var outage = new FaultSchedule(new ScheduledFault(fault, TimeSpan.Zero, Shoppers.Outage));
             var when = $"{node} is {(isRegional ? "cut off" : "down")} for a minute";
             rows.Add([when, WaitsIn(repaired(outage), calm[0]), WaitsIn(original(outage), calm[1])]);
         }
@@ -43,7 +44,7 @@ internal static class RepairCosts
         return string.Join(", ", waits) + (run.Simulation.Violation is { } harm ? $", and {harm}" : "");
     }
 
-    private static string Describe(ShopperWait wait) => wait.Start < LongOutages.Length && wait.End >= LongOutages.Length
+    private static string Describe(ShopperWait wait) => wait.Start < Shoppers.Outage && wait.End >= Shoppers.Outage
         ? $"{wait.What} waits out the minute"
         : $"{wait.What} takes {wait.Duration}";
 }

@@ -33,9 +33,6 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
 
     public required string WhenSolved { get; init; }
 
-    /// <summary>Gets how many more seeds also have each link cut, to catch a design that relies on luck.</summary>
-    public int LuckySeeds { get; init; }
-
     /// <summary>Gets a node whose load from the last request a success reports, or null.</summary>
     public string? Bottleneck { get; init; }
 
@@ -78,7 +75,7 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
 
     private CheckResult Wrong(string message) => new(Id, Title, CheckStatus.Wrong, message);
 
-    /// <summary>One check of one design: first without faults, then the search, and then long outages.</summary>
+    /// <summary>One check of one design: first without faults, and then with the search that readers use.</summary>
     private sealed class Examination(RepairIt<TDesign> exercise)
     {
         private Simulation? _current;
@@ -103,32 +100,23 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
         private CheckResult? FindFailure(TDesign design)
         {
             var variables = new SharedVariables(design);
-            var calm = Run(design, seed: 1, FaultSchedule.Empty).Simulation;
+            Run(design, seed: 1, FaultSchedule.Empty);
             if (variables.Changed is { } name)
             {
                 return exercise.Wrong($"Move “{name}” into a service's function. Out there, it's memory that every "
                     + "machine shares and that no crash wipes, which a real system doesn't have.");
             }
 
-            var calmSeeds = Enumerable.Range(1, CalmSeeds).Select(seed => ((ulong)seed, FaultSchedule.Empty));
-            var outages = LongOutages.AimedAt(calm.Trace, faults => Run(design, seed: 1, faults))
-                .Select(outage => (1UL, outage));
-            var cuts =
-                from seed in Enumerable.Range(2, exercise.LuckySeeds)
-                from cut in LongOutages.CutsOf(calm.Trace)
-                select ((ulong)seed, new FaultSchedule(cut));
-            return FirstFailure(design, calmSeeds) ?? Search(design) ?? FirstFailure(design, outages.Concat(cuts));
-        }
+            // Some rules, such as "a good order is paid", apply only when nothing fails.
+            for (var seed = 1UL; seed <= CalmSeeds; seed++)
+            {
+                if (Run(design, seed, FaultSchedule.Empty).Simulation.Violation is not null)
+                    return Fail(design, seed, FaultSchedule.Empty);
+            }
 
-        private CheckResult? Search(TDesign design)
-        {
             var search = FaultSearch.Run(sim => { _ = Play(design, new(sim)); }, seeds: RandomSeeds);
             return search.Failure is null ? null : Fail(design, search.Seed, search.Schedule);
         }
-
-        private CheckResult? FirstFailure(TDesign design, IEnumerable<(ulong Seed, FaultSchedule Faults)> runs) => runs
-            .Where(run => Run(design, run.Seed, run.Faults).Simulation.Violation is not null)
-            .Select(run => Fail(design, run.Seed, run.Faults)).FirstOrDefault();
 
         private CheckResult Pass(TDesign design)
         {
@@ -179,6 +167,7 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
         private Shoppers Play(TDesign design, Shoppers shoppers)
         {
             (_current, _runs) = (shoppers.Simulation, _runs + 1);
+            _current.AssumeFaultsLastUpTo(Shoppers.Outage);
             _current.Eventually("every customer is served", shoppers.AreServed);
             _scenario(shoppers, design);
             return shoppers;

@@ -8,7 +8,10 @@ namespace Fundamentals.Exercises.Repairs;
 /// <summary>The people in one run of a design. They try again until they're served, and it records their waits.</summary>
 internal sealed class Shoppers(Simulation sim)
 {
-    /// <summary>Long enough to recover from <see cref="LongOutages.Length"/>.</summary>
+    /// <summary>Outlasts any timeout or number of retries that a reader is likely to choose.</summary>
+    public static readonly TimeSpan Outage = 1.Minutes;
+
+    /// <summary>Long enough to recover from an <see cref="Outage"/>.</summary>
     private static readonly TimeSpan Deadline = 3.Minutes;
 
     private readonly List<(Func<bool> IsTrue, CancellationTokenSource Wake)> _sleepers = [];
@@ -86,7 +89,7 @@ internal sealed class Shoppers(Simulation sim)
 
         // The search spreads its random faults over the run with seed 0, where they would be wasted on the aftermath.
         if (sim.Seed > 0 && aftermath > TimeSpan.Zero)
-            RunUntil(sim.Now + LongestDelay() + aftermath, static () => false);
+            RunUntil(sim.Now + WaitForStragglers() + aftermath, static () => false);
         if (isSettled is not null && sim.Now < Deadline)
             RunUntil(Deadline, isSettled);
     }
@@ -106,7 +109,9 @@ internal sealed class Shoppers(Simulation sim)
     private bool IsWorthRetrying(Exception? error) => error is TimeoutException or UnavailableException
         || (HasFaults && error is not (null or ArgumentException or InvalidCastException or SimulationException));
 
-    private TimeSpan LongestDelay() => Faults?.Faults.Select(each => each.Fault.Delay).DefaultIfEmpty().Max() ?? default;
+    // Waiting for every late message would lengthen most runs, so only those that are late by an outage count.
+    private TimeSpan WaitForStragglers() =>
+        sim.Faults.Schedule.Faults.Any(each => each.Fault.Delay >= Outage) ? Outage : TimeSpan.Zero;
 
     private ShopperWait Begin(string what)
     {
@@ -114,7 +119,7 @@ internal sealed class Shoppers(Simulation sim)
         return Waits[^1];
     }
 
-    // Unlike RunFor, this makes the search's faults last seconds instead of minutes, which keeps a check quick.
+    // Unlike RunFor, this makes most of the search's faults last seconds, which keeps a check quick.
     private void RunUntil(TimeSpan end, Func<bool> isDone)
     {
         sim.At(end, static () => { });

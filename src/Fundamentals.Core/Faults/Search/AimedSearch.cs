@@ -7,7 +7,7 @@ namespace Fundamentals.Faults;
 internal sealed class AimedSearch
 {
     // A protocol's bugs often need many faults at once, so state machines get more random schedules.
-    private const int SeedsForServices = 200;
+    private const int SeedsForServices = 100;
     private const int SeedsForStateMachines = 1000;
 
     public AimedSearch(SearchRuns runs, Simulation calm, int? seeds)
@@ -32,6 +32,7 @@ internal sealed class AimedSearch
         new JobRaces(this),
         new WrongClocks(this),
         new EverydayPairs(this),
+        new TroubledRestarts(this),
         new SlowRaces(this),
         new LongOutages(this),
         new Stragglers(this),
@@ -63,6 +64,16 @@ internal sealed class AimedSearch
     public FirstFaults Firsts => field ??= new FirstFaults(Scale.Horizon);
 
     public RandomStream Random { get; } = new(seed: 1, "aimed search");
+
+    public void Run()
+    {
+        foreach (var phase in Phases)
+        {
+            if (Runs.Failed is not null)
+                return;
+            phase.Run();
+        }
+    }
 
     public Trial Try(IEnumerable<ScheduledFault> faults, ulong seed = 1) =>
         Runs.Try(seed, new FaultSchedule(faults) { RunLength = Scale.RunLength });

@@ -15,6 +15,7 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
 
     private static readonly int[] RoundUnitsMs = [1000, 100, 10, 1];
 
+    private readonly Trial _original = failed;
     private Trial _best = failed;
 
     private IReadOnlyList<ScheduledFault> Faults => _best.Schedule.Faults;
@@ -37,8 +38,8 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
     public Trial Shrink()
     {
         var shrinking = new ShrinkSearch(
-            attempt => runs.Run(failed.Seed, ScheduleOf(attempt.Schedule.Faults)).Failure, MaxRuns);
-        var failsAgain = shrinking.Fails(new Attempt(failed.Seed, _best.Schedule, Clients: 0));
+            attempt => runs.Run(_original.Seed, ScheduleOf(attempt.Schedule.Faults)).Failure, MaxRuns);
+        var failsAgain = shrinking.Fails(new Attempt(_original.Seed, _best.Schedule, Clients: 0));
         if (failsAgain)
         {
             shrinking.Run();
@@ -47,8 +48,8 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
         }
 
         if (!failsAgain || _best.Failure is null)
-            throw CalmRun.KeepsState($"Seed {failed.Seed} failed, but passed when it ran again.");
-        var wasLengthened = _best.Simulation.Now > failed.Schedule.RunLength;
+            throw CalmRun.KeepsState($"Seed {_original.Seed} failed, but passed when it ran again.");
+        var wasLengthened = _best.Simulation.Now > _original.Schedule.RunLength;
         return wasLengthened ? _best : _best with { Schedule = new FaultSchedule(Faults) };
     }
 
@@ -85,7 +86,7 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
     // The first candidate often wins its race by a tie, and a picture can't show a state that lasts no time.
     private void Replace(int index, IEnumerable<ScheduledFault> candidates) => _best = candidates
         .Select(candidate => Record([.. Faults.Take(index), candidate, .. Faults.Skip(index + 1)]))
-        .Where(trial => trial.Failure == failed.Failure)
+        .Where(trial => trial.Failure == _original.Failure)
         .Take(2)
         .MinBy(CountFleetingStates) ?? _best;
 
@@ -108,8 +109,8 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
         return scheduled with { Fault = scheduled.Fault with { RespondsTo = Fault.Quote(name, number) } };
     }
 
-    private Trial Record(IEnumerable<ScheduledFault> faults) => runs.Record(failed.Seed, ScheduleOf(faults));
+    private Trial Record(IEnumerable<ScheduledFault> faults) => runs.Record(_original.Seed, ScheduleOf(faults));
 
     private FaultSchedule ScheduleOf(IEnumerable<ScheduledFault> faults) =>
-        new(faults) { RunLength = failed.Schedule.RunLength };
+        new(faults) { RunLength = _original.Schedule.RunLength };
 }

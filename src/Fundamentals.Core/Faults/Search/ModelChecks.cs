@@ -60,7 +60,7 @@ internal static class ModelChecks
         foreach (var job in service.Jobs)
         {
             // A standby's job may be refused every time, and the end of the run may cut a job's last run short.
-            if (job.LastError is null or TimeoutException or UnavailableException)
+            if (job.LastError is null || Responses.DescribeFailedCall(job.LastError) is not null)
                 continue;
             var finishedRuns = service.IsBusy ? job.Runs - 1 : job.Runs;
             if (job.Failures >= finishedRuns)

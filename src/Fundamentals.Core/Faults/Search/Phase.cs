@@ -19,7 +19,7 @@ internal abstract class Phase(AimedSearch search)
     protected TimeScale Scale => search.Scale;
 
     /// <summary>Gets the budget after the caller's request to look for longer.</summary>
-    protected int MaxRuns => (int)(Budget * search.Effort);
+    protected int MaxRuns => (int)Math.Min(Budget * search.Effort, int.MaxValue);
 
     /// <summary>Runs until a run fails, the budget is spent or nothing is left to try.</summary>
     public void Run()

@@ -24,8 +24,7 @@ internal sealed class SearchRuns(
     // The scenario hasn't added its nodes yet, so the faults are installed by the run's first event.
     public static Simulation Create(ulong seed, FaultSchedule schedule)
     {
-        var sim = new Simulation(seed);
-        sim.IsUnwatched = true;
+        var sim = new Simulation(seed) { IsUnwatched = true };
         sim.At(TimeSpan.Zero, () => schedule.Install(sim));
         return sim;
     }

@@ -7,7 +7,7 @@ internal sealed class EverydayPairs(AimedSearch search) : Phase(search)
 
     public override string Name => "everyday pairs";
 
-    protected override int Budget => 1000;
+    protected override int Budget => 800;
 
     protected override IEnumerable<Trial> Trials()
     {

@@ -3,7 +3,9 @@ namespace Fundamentals.Faults;
 /// <summary>Follows a fault, a late start or a wrong clock with a second fault of any kind.</summary>
 internal sealed class SampledPairs(AimedSearch search) : Phase(search)
 {
-    private const int MaxFirsts = 50;
+    private const int PairsPerFirst = 5;
+    private const int MinPairs = 150;
+    private const int SharedWithEverydayPairs = 450;
 
     // What happens only after a fault is the retry and recovery code, so second faults mostly go there.
     private const int PreferenceForRecovery = 4;
@@ -13,13 +15,14 @@ internal sealed class SampledPairs(AimedSearch search) : Phase(search)
 
     public override string Name => "other combinations";
 
-    protected override int Budget => 350;
+    protected override int Budget =>
+        Math.Max(MinPairs, SharedWithEverydayPairs - Search.Phases.OfType<EverydayPairs>().Single().RunCount);
 
     protected override IEnumerable<Trial> Trials()
     {
         IsSample = true;
         var kinds = Search.Firsts.All.OrderBy(_ => Search.Random.NextDouble()).GroupBy(first => first.Kind);
-        var firsts = InTurns(kinds).Take((int)(MaxFirsts * Search.Effort)).OrderBy(first => first.Scheduled.Length);
+        var firsts = InTurns(kinds).Take(MaxRuns / PairsPerFirst).OrderBy(first => first.Scheduled.Length);
         return TryEach(InTurns(firsts.Select(PairsFor)));
     }
 
