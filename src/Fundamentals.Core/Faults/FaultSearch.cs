@@ -157,9 +157,7 @@ public sealed partial class FaultSearch
         if (_runs.Failed is not { } failed)
             return new PassReport(_runs, calm, _returnsFailure).OfAimed(search);
         RecordCalmTrace(failed);
-        var shrinker = new FailureShrinker(_runs, failed);
-        shrinker.TidyFaults();
-        _shown = shrinker.Shrink();
+        _shown = new FailureShrinker(_runs, failed).ShrinkAimed();
         return FailureReport.OfAimed(_shown, _runs.Count);
     }
 
@@ -171,7 +169,7 @@ public sealed partial class FaultSearch
         if (_runs.Failed is not { } failed)
             return new PassReport(_runs, calm, _returnsFailure).OfNemesis(search.Options, Exercised);
         RecordCalmTrace(failed);
-        _shown = new FailureShrinker(_runs, failed).Shrink();
+        _shown = new FailureShrinker(_runs, failed).Shrink(keepsFailure: false);
         return FailureReport.OfNemesis(failed, _shown, Exercised);
     }
 

@@ -34,6 +34,7 @@ internal sealed class AimedSearch
         new EverydayPairs(this),
         new TroubledRestarts(this),
         new SlowRaces(this),
+        new ClockPairs(this),
         new LongOutages(this),
         new Stragglers(this),
         new LaggingNodes(this),
@@ -63,6 +64,10 @@ internal sealed class AimedSearch
     /// <summary>Gets the faults that the design survived alone, to which later phases add a second one.</summary>
     public FirstFaults Firsts => field ??= new FirstFaults(Scale.Horizon);
 
+    /// <summary>Gets the nodes whose clock may be wrong, and which have read it in any run so far.</summary>
+    public List<string> ClockReaders =>
+        Scale.MaxClockError > TimeSpan.Zero ? [.. Baseline.Trace.Nodes.Where(Runs.Coverage.HasReadClock)] : [];
+
     public RandomStream Random { get; } = new(seed: 1, "aimed search");
 
     public void Run()
@@ -77,6 +82,10 @@ internal sealed class AimedSearch
 
     public Trial Try(IEnumerable<ScheduledFault> faults, ulong seed = 1) =>
         Runs.Try(seed, new FaultSchedule(faults) { RunLength = Scale.RunLength });
+
+    /// <summary>Makes a run whose failure wouldn't count as a bug.</summary>
+    public Trial Probe(ScheduledFault fault) =>
+        Runs.Run(seed: 1, new FaultSchedule(fault) { RunLength = Scale.RunLength });
 
     /// <summary>Runs a fault, and lists what a second one can strike from a given time on.</summary>
     public List<Target> TargetsAfter(ScheduledFault first, TimeSpan since) =>

@@ -20,8 +20,8 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
 
     private IReadOnlyList<ScheduledFault> Faults => _best.Schedule.Faults;
 
-    /// <summary>Tidies each fault of an aimed search, whose lengths come from a ladder with rungs far apart.</summary>
-    public void TidyFaults()
+    /// <summary>Shrinks an aimed search's failure, whose lengths come from a ladder with rungs far apart.</summary>
+    public Trial ShrinkAimed()
     {
         for (var index = 0; index < Faults.Count; index++)
         {
@@ -32,13 +32,16 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
             else
                 Shorten(index);
         }
+
+        // An exception's text may contain a time, so only a harm can be expected to stay the same.
+        return Shrink(keepsFailure: _original.IsHarmed);
     }
 
     /// <summary>Removes and halves faults for as long as the run fails, and reruns it with its states.</summary>
-    public Trial Shrink()
+    /// <param name="keepsFailure">Whether a run counts only if it fails with the same words.</param>
+    public Trial Shrink(bool keepsFailure)
     {
-        var shrinking = new ShrinkSearch(
-            attempt => runs.Run(_original.Seed, ScheduleOf(attempt.Schedule.Faults)).Failure, MaxRuns);
+        var shrinking = new ShrinkSearch(attempt => FailureOf(attempt.Schedule, keepsFailure), MaxRuns);
         var failsAgain = shrinking.Fails(new Attempt(_original.Seed, _best.Schedule, Clients: 0));
         if (failsAgain)
         {
@@ -51,6 +54,12 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
             throw CalmRun.KeepsState($"Seed {_original.Seed} failed, but passed when it ran again.");
         var wasLengthened = _best.Simulation.Now > _original.Schedule.RunLength;
         return wasLengthened ? _best : _best with { Schedule = new FaultSchedule(Faults) };
+    }
+
+    private string? FailureOf(FaultSchedule schedule, bool keepsFailure)
+    {
+        var failure = runs.Run(_original.Seed, ScheduleOf(schedule.Faults)).Failure;
+        return keepsFailure && failure != _original.Failure ? null : failure;
     }
 
     private void Shorten(int index)
@@ -74,7 +83,7 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
     private void ReduceSkew(int index)
     {
         // A clock that stays wrong is easier to follow, but a goal may be judged only after every fault has ended.
-        if (_best.Simulation.Trace.Invariants is { IsHarmed: true })
+        if (_best.IsHarmed)
             Replace(index, [Faults[index] with { For = null }]);
         var skew = Faults[index];
         var offset = skew.Fault.Offset;

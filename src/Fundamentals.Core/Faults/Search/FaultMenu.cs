@@ -17,6 +17,13 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
     public static ScheduledFault CrashAfter(Target step, TimeSpan downtime) =>
         new(Fault.Crash(step.Node), step.At + TimeSpan.FromTicks(1), downtime);
 
+    /// <summary>Skews a clock for the rest of the run, but not while the design recovers and meets its goals.</summary>
+    public ScheduledFault Skew(string node, TimeSpan offset, TimeSpan at) =>
+        new(Fault.Skew(node, offset), at, For: TimeScale.Max(scale.Horizon - at, scale.Outage));
+
+    public ScheduledFault[] SkewBothWays(string node, TimeSpan offset, TimeSpan at) =>
+        [Skew(node, -offset, at), Skew(node, offset, at)];
+
     private List<ScheduledFault> For(Target target, TimeSpan[] lengths, TimeSpan outage)
     {
         var faults = target.IsMessage ? ForMessage(target, lengths, outage) : ForStep(target, lengths, outage);

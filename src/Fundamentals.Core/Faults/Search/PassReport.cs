@@ -11,8 +11,8 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, bool returnsF
         List<string> lines = [Invariant($"No failure in {runs.Count:N0} runs.") + DescribePhases(search), .. Limits()];
         if (leftOut.Count > 0)
             lines.Add($"Never exercised: {string.Join(", ", leftOut)}.");
-        if (search.Starts.KeptOrders is [_, ..] orders)
-            lines.Add($"It kept {ListOf(orders)}, because the opposite order fails even without an overlap.");
+        if (search.Starts.DeliberateOrders is [_, ..] orders)
+            lines.Add($"Your rules need {ListOf(orders)}, so the search took that order to be deliberate.");
         return string.Join('\n', lines.Concat(Doubts()));
     }
 

@@ -1,7 +1,11 @@
 namespace Fundamentals.Faults;
 
 /// <summary>One run of a scenario, and what went wrong in it.</summary>
-internal sealed record Trial(ulong Seed, FaultSchedule Schedule, Simulation Simulation, string? Failure);
+internal sealed record Trial(ulong Seed, FaultSchedule Schedule, Simulation Simulation, string? Failure)
+{
+    /// <summary>Gets whether it broke a rule of <see cref="Simulation.Never"/>.</summary>
+    public bool IsHarmed => Simulation.Trace.Invariants is { IsHarmed: true };
+}
 
 /// <summary>Runs and judges a scenario for a search, and remembers the first failure.</summary>
 internal sealed class SearchRuns(

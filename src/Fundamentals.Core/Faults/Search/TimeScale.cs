@@ -21,6 +21,7 @@ internal sealed class TimeScale
         Longest = calm.LongestFault ?? Max(usualOutage, (2 * RunLength) ?? TimeSpan.Zero);
         Outage = Min(usualOutage, Longest);
         Lengths = LadderUpTo(Outage);
+        MaxClockError = calm.MaxClockError ?? Max(Longest, 2 * Horizon);
     }
 
     public TimeSpan CalmLength { get; }
@@ -42,6 +43,8 @@ internal sealed class TimeScale
 
     /// <summary>Gets the lengths from <see cref="Brief"/> to <see cref="Outage"/>.</summary>
     public TimeSpan[] Lengths { get; }
+
+    public TimeSpan MaxClockError { get; }
 
     public static TimeSpan[] LadderUpTo(TimeSpan top) => [.. Ladder.Where(rung => rung < top), top];
 

@@ -1,6 +1,6 @@
 namespace Fundamentals.Faults;
 
-/// <summary>Follows a fault, a late start or a wrong clock with a second fault of any kind.</summary>
+/// <summary>Follows a fault or a late start with a second fault of any kind.</summary>
 internal sealed class SampledPairs(AimedSearch search) : Phase(search)
 {
     private const int PairsPerFirst = 5;

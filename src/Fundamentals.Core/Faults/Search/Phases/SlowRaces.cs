@@ -6,15 +6,15 @@ namespace Fundamentals.Faults;
 /// </summary>
 internal sealed class SlowRaces(AimedSearch search) : Phase(search)
 {
-    private const int MaxStarts = 24;
-    private const int MessagesPerStart = 12;
+    private const int MaxStarts = 15;
+    private const int MessagesPerStart = 16;
 
     public override string Name => "other combinations";
 
     protected override int Budget => 250;
 
-    // Long enough for several round trips, but too short for a usual timeout.
-    private TimeSpan Delay => TimeScale.Min(150.Milliseconds, Scale.Outage);
+    // Long enough for several round trips, but too short for the default timeout.
+    private TimeSpan Delay => TimeScale.Min(Search.Baseline.Options.CallTimeout / 2, Scale.Outage);
 
     protected override IEnumerable<Trial> Trials()
     {
@@ -24,7 +24,7 @@ internal sealed class SlowRaces(AimedSearch search) : Phase(search)
 
     private IEnumerable<ScheduledFault[]> PairsFor(FirstFault start) =>
         Search.TargetsAfter(start.Scheduled, start.At - Scale.Brief)
-            .Where(target => target is { IsMessage: true, IsResponse: false })
+            .Where(target => target.IsMessage)
             .Take(MessagesPerStart)
-            .Select(request => new[] { start.Scheduled, request.Aim(FaultKind.Delay, Delay) });
+            .Select(message => new[] { start.Scheduled, message.Aim(FaultKind.Delay, Delay) });
 }

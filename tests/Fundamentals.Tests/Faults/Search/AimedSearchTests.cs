@@ -3,7 +3,7 @@ using Fundamentals.Histories;
 using Fundamentals.Networking;
 using Fundamentals.Simulator;
 
-namespace Fundamentals.Tests.Faults;
+namespace Fundamentals.Tests.Faults.Search;
 
 public sealed class AimedSearchTests
 {
@@ -63,6 +63,7 @@ public sealed class AimedSearchTests
 
         Assert.Equal(Fault.LoseMessage("bank", "api", "OK"), Assert.Single(search.Schedule.Faults).Fault);
         Assert.Contains("""Fault.LoseMessage("bank", "api", "OK", number: 1)""", search.ToTest());
+        Assert.Contains("bank's response to “charge” from api is lost", $"{search}");
         Assert.Equal("Ann is charged twice", search.Replay(sim => Shop(sim, Design.Retries)).Violation);
         Assert.Null(search.Replay(sim => Shop(sim, Design.UsesAKey)).Violation);
     }
@@ -92,9 +93,9 @@ public sealed class AimedSearchTests
         var text = $"{Search(Design.UsesAKey)}";
 
         Assert.Equal(text, $"{Search(Design.UsesAKey)}");
-        Assert.Matches("(?s)^No failure.*every single fault.*500 pairs.*random.*lasted up to 20 s", text);
+        Assert.Matches("(?s)^No failure.*all of its.*single faults and everyday pairs.*random.*lasted up to 20 s", text);
         Assert.Contains("wiped the memory of api, and kept the memory of bank", text);
-        Assert.Matches(@"served in \d+ of \d+ runs", text);
+        Assert.Matches(@"served in \d+ of the runs", text);
     }
 
     // The verdict must be the same on every machine, and a change to what a pass covers must be deliberate.

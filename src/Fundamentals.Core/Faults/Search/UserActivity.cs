@@ -1,0 +1,36 @@
+namespace Fundamentals.Faults;
+
+/// <summary>Something that happens in a run, and the user who set it off, or null if a job did.</summary>
+internal sealed record OwnedStep(string Node, TimeSpan At, string? User);
+
+/// <summary>The time from a user's first request to the last step that the user set off.</summary>
+internal sealed record Visit(string User, TimeSpan Start, TimeSpan End);
+
+/// <summary>Follows the causes in a trace to find out which user is behind each step.</summary>
+internal sealed class UserActivity
+{
+    public UserActivity(Trace trace, List<Target> targets)
+    {
+        var targetIds = targets.Select(target => target.Event.Id).ToHashSet();
+        var userBehind = new string?[trace.Events.Count + 1];
+        foreach (var happened in trace.Events)
+        {
+            var isAtClient = happened.Message is not null && !trace.Nodes.Contains(happened.Node);
+            var user = isAtClient ? happened.Node : userBehind[happened.Cause];
+            userBehind[happened.Id] = user;
+
+            // A job's idle repeats aren't targets, and meeting one of them is like meeting any other.
+            var isUsersStep = user is not null && happened.Kind is TraceKind.Deliver or TraceKind.Timer;
+            if (isAtClient || isUsersStep || targetIds.Contains(happened.Id))
+                Steps.Add(new OwnedStep(happened.Node, happened.At, user));
+        }
+
+        foreach (var own in Steps.Where(step => step.User is not null).GroupBy(step => step.User!))
+            Visits.Add(new Visit(own.Key, own.First().At, own.Last().At));
+    }
+
+    public List<OwnedStep> Steps { get; } = [];
+
+    /// <summary>Gets each client's visit, earliest first.</summary>
+    public List<Visit> Visits { get; } = [];
+}
