@@ -14,9 +14,8 @@ internal static class ModelChecks
 
     public static void RequireUnchangedMessages(Simulation sim)
     {
-        if (sim.Guard.Sent is not null)
-            return;
-        throw Mistake(sim.Warnings.First(warning => warning.Contains("after it was sent", StringComparison.Ordinal)));
+        if (sim.Guard.SharedBodyWarning is { } warning)
+            throw Mistake(warning);
     }
 
     /// <summary>Checks that every user and job took part. Only a pass depends on that.</summary>

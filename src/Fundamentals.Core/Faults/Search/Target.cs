@@ -9,6 +9,9 @@ internal sealed record Target(TraceEvent Event, Series Series, int Number, bool 
 {
     public bool IsMessage => Event.Kind is TraceKind.Send;
 
+    /// <summary>Gets whether an equal message came before it, with nothing new in between.</summary>
+    public bool IsRepeat { get; init; }
+
     public TimeSpan At => Event.At;
 
     /// <summary>Gets the message's sender, or the node that takes the step.</summary>

@@ -1,4 +1,5 @@
 using System.Collections;
+using System.Runtime.InteropServices;
 
 namespace Fundamentals.Faults;
 
@@ -55,7 +56,7 @@ internal sealed class TargetFinder(Trace trace, TimeSpan from)
         if (sent.Cause > 0)
             AddStep(trace.Events[(int)sent.Cause - 1]);
         _targetedSends.Add(sent.Id);
-        _targets.Add(new Target(sent, series, number, isResponse));
+        _targets.Add(new Target(sent, series, number, isResponse) { IsRepeat = repeats > 1 });
     }
 
     private void ReadTimer(TraceEvent fired)
@@ -102,5 +103,5 @@ internal sealed class TargetFinder(Trace trace, TimeSpan from)
 
     private static int Increment<T>(Dictionary<T, int> counts, T key)
         where T : notnull =>
-        ++System.Runtime.InteropServices.CollectionsMarshal.GetValueRefOrAddDefault(counts, key, out _);
+        ++CollectionsMarshal.GetValueRefOrAddDefault(counts, key, out _);
 }

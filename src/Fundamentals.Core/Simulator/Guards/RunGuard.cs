@@ -41,6 +41,9 @@ internal sealed class RunGuard(Simulation simulation)
     /// <summary>Gets the messages that are watched for changes, or null once one has changed.</summary>
     public SentMessages? Sent { get; private set; } = new();
 
+    /// <summary>Gets what to do about a message that has changed, or null if none has.</summary>
+    public string? SharedBodyWarning { get; private set; }
+
     /// <summary>Gets the event that is running, or null between events.</summary>
     public ScheduledEvent? UnderWay => _underWay;
 
@@ -196,9 +199,10 @@ internal sealed class RunGuard(Simulation simulation)
         if (Sent?.FirstChanged() is not { } changed)
             return;
         Sent = null;
-        Warnings.Add("shared body", $"A {BodyType.NameOf(changed.Body)} from {changed.From} to {changed.To} changed "
+        SharedBodyWarning = $"A {BodyType.NameOf(changed.Body)} from {changed.From} to {changed.To} changed "
             + "after it was sent. The sender and receiver share a message's objects, so a change reaches both without "
-            + "crossing the network. Use immutable messages, or send a copy and let the receiver copy it too.");
+            + "crossing the network. Use immutable messages, or send a copy and let the receiver copy it too.";
+        Warnings.Add("shared body", SharedBodyWarning);
         Warnings.Flush();
     }
 }

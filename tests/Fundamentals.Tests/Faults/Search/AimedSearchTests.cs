@@ -93,7 +93,7 @@ public sealed class AimedSearchTests
         var text = $"{Search(Design.UsesAKey)}";
 
         Assert.Equal(text, $"{Search(Design.UsesAKey)}");
-        Assert.Matches("(?s)^No failure.*all of its.*single faults and everyday pairs.*random.*lasted up to 20 s", text);
+        Assert.Matches("(?s)^No failure.*all of its single faults.*everyday pairs.*random.*lasted up to 20 s", text);
         Assert.Contains("wiped the memory of api, and kept the memory of bank", text);
         Assert.Matches(@"served in \d+ of the runs", text);
     }
@@ -134,9 +134,9 @@ public sealed class AimedSearchTests
 
     [Theory]
     [InlineData("nothing", 0)]
-    [InlineData("the seed", 39)]
-    [InlineData("a node's stream", 39)]
-    [InlineData("a latency", 39)]
+    [InlineData("the seed", 29)]
+    [InlineData("a node's stream", 29)]
+    [InlineData("a latency", 29)]
     public void Run_OtherSeedsWithoutFaults_AreTriedOnlyIfTheScenarioUsesItsSeed(string uses, int expected)
     {
         var calmRuns = 0;

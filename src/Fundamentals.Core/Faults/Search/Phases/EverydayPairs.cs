@@ -5,14 +5,28 @@ internal sealed class EverydayPairs(AimedSearch search) : Phase(search)
 {
     private const int MaxLosses = 60;
 
+    private bool _isLarge;
+
     public override string Name => "everyday pairs";
 
-    protected override int Budget => 800;
+    // Most of the budget is for completeness, which a large model can't reach anyway.
+    protected override int Budget => _isLarge ? 300 : 700;
 
     protected override IEnumerable<Trial> Trials()
     {
-        var messages = Search.Targets.Where(target => target.IsMessage && Search.Runs.Allows(FaultKind.Loss));
-        return TryEach(InTurns(AtMost(MaxLosses, messages).Select(PairsFor)));
+        if (!Search.Runs.Allows(FaultKind.Loss))
+            return [];
+        var losses = AtMost(MaxLosses, MessagesWorthLosing());
+        _isLarge = IsSample;
+        return TryEach(InTurns(losses.Select(PairsFor)));
+    }
+
+    // Losing the repeat of a poll is like losing the first one, unless it led to a new order of events.
+    private IEnumerable<Target> MessagesWorthLosing()
+    {
+        var distinctFaults = Search.Firsts.All.Select(first => first.Scheduled).ToHashSet();
+        return Search.Targets.Where(target => target.IsMessage)
+            .Where(message => !message.IsRepeat || distinctFaults.Contains(message.Aim(FaultKind.Loss)));
     }
 
     private IEnumerable<ScheduledFault[]> PairsFor(Target lost)

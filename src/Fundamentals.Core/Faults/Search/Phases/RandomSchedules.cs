@@ -3,7 +3,7 @@ namespace Fundamentals.Faults;
 /// <summary>Tries other seeds, which give other latencies and random choices, with several faults at once.</summary>
 internal sealed class RandomSchedules(AimedSearch search) : Phase(search)
 {
-    private const int AimedSeeds = 40;
+    private const int AimedSeeds = 30;
     private const int ChainLength = 3;
     private const int CutsPerSeed = 2;
     private const int MaxHalvings = 10;

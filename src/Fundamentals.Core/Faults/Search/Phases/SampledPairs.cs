@@ -4,7 +4,7 @@ namespace Fundamentals.Faults;
 internal sealed class SampledPairs(AimedSearch search) : Phase(search)
 {
     private const int PairsPerFirst = 5;
-    private const int MinPairs = 150;
+    private const int MinPairs = 120;
     private const int SharedWithEverydayPairs = 450;
 
     // What happens only after a fault is the retry and recovery code, so second faults mostly go there.

@@ -6,12 +6,12 @@ namespace Fundamentals.Faults;
 /// </summary>
 internal sealed class SlowRaces(AimedSearch search) : Phase(search)
 {
-    private const int MaxStarts = 15;
+    private const int MaxStarts = 10;
     private const int MessagesPerStart = 16;
 
     public override string Name => "other combinations";
 
-    protected override int Budget => 250;
+    protected override int Budget => MaxStarts * MessagesPerStart;
 
     // Long enough for several round trips, but too short for the default timeout.
     private TimeSpan Delay => TimeScale.Min(Search.Baseline.Options.CallTimeout / 2, Scale.Outage);
@@ -19,7 +19,10 @@ internal sealed class SlowRaces(AimedSearch search) : Phase(search)
     protected override IEnumerable<Trial> Trials()
     {
         var starts = Search.Firsts.All.Where(first => first.Kind is FaultKind.LateStart);
-        return TryEach(InTurns(AtMost(MaxStarts, starts).Select(PairsFor)));
+
+        // Starts that meet another user come first, and a slow message adds the most to those.
+        var chosen = starts.Take(MaxStarts / 2).Concat(AtMost(MaxStarts / 2, starts.Skip(MaxStarts / 2)));
+        return TryEach(InTurns(chosen.Select(PairsFor)));
     }
 
     private IEnumerable<ScheduledFault[]> PairsFor(FirstFault start) =>

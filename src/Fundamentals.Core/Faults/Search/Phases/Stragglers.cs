@@ -37,7 +37,7 @@ internal sealed class Stragglers(AimedSearch search) : Phase(search)
         }
     }
 
-    // The sender restarts, and its old request arrives between two of the receiver's next ones.
+    // The sender restarts, and its old request arrives between two of its next ones.
     private IEnumerable<Trial> LateAcrossRestart(Target request)
     {
         if (!Search.Menu.HasWork(request.Node) || !Search.Runs.Allows(FaultKind.Crash))
