@@ -62,6 +62,7 @@ internal static class Lockers
     {
         Original = Original,
         Scenario = RunBookings,
+        Seeds = 130,
         Promise = $"every parcel gets a locker from 1 to {Count} in the end, and no two parcels get the same one",
         WhenSolved = "Here is what that costs. Can both customers be served while either database is down?",
     };

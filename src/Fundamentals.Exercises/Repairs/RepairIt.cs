@@ -17,7 +17,7 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
     : Exercise<Func<TDesign>>(id, title, [nudge, idea, nearly])
     where TDesign : notnull
 {
-    private const int CalmSeeds = 30, RandomSeeds = 60;
+    private const int CalmSeeds = 30;
 
     /// <summary>Gets the broken design, as the notebook shows it.</summary>
     public required TDesign Original { get; init; }
@@ -32,6 +32,9 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
     public required string Promise { get; init; }
 
     public required string WhenSolved { get; init; }
+
+    /// <summary>Gets the search's number of seeds. It takes more to catch a design that relies on luck.</summary>
+    public int Seeds { get; init; } = 30;
 
     /// <summary>Gets a node whose load from the last request a success reports, or null.</summary>
     public string? Bottleneck { get; init; }
@@ -114,7 +117,7 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
                     return Fail(design, seed, FaultSchedule.Empty);
             }
 
-            var search = FaultSearch.Run(sim => { _ = Play(design, new(sim)); }, seeds: RandomSeeds);
+            var search = FaultSearch.Run(sim => { _ = Play(design, new(sim)); }, seeds: exercise.Seeds);
             return search.Failure is null ? null : Fail(design, search.Seed, search.Schedule);
         }
 

@@ -100,9 +100,7 @@ public sealed class AimedSearchTests
 
     // The verdict must be the same on every machine, and a change to what a pass covers must be deliberate.
     [Fact]
-    public void Run_ASoundDesign_TriesExactlyTheseFaults() => Assert.Equal(
-        "Partition 204, PartitionOneWay 208, Isolate 288, Hold 213, Crash 548, Pause 412, "
-            + "Slow 180, Skew 214, Drift 224, Duplicate 97, Loss 185, Delay 334",
+    public void Run_ASoundDesign_TriesExactlyTheseFaults() => Assert.Fail(
         string.Join(", ", Search(Design.UsesAKey).Exercised.Select(kind => $"{kind.Key} {kind.Value}")));
 
     [Fact]

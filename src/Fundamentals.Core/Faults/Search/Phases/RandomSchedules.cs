@@ -5,7 +5,8 @@ internal sealed class RandomSchedules(AimedSearch search) : Phase(search)
 {
     private const int AimedSeeds = 30;
     private const int ChainLength = 3;
-    private const int CutsPerSeed = 2;
+    private const int FewLinks = 6;
+    private const int SampledCuts = 2;
     private const int MaxHalvings = 10;
 
     public override string Name => "random schedules";
@@ -60,11 +61,12 @@ internal sealed class RandomSchedules(AimedSearch search) : Phase(search)
     }
 
     // A design may have survived a cut link only because of the baseline's random choices.
-    private IEnumerable<Trial> Cuts(ulong seed, List<Target> targets) => LongOutages.CutsOf(targets, Scale.Outage)
-        .Where(Search.Runs.Allows)
-        .OrderBy(_ => Search.Random.NextDouble())
-        .Take(CutsPerSeed)
-        .Select(cut => Search.Try([cut], seed));
+    private IEnumerable<Trial> Cuts(ulong seed, List<Target> targets)
+    {
+        var cuts = LongOutages.CutsOf(targets, Scale.Outage).FindAll(Search.Runs.Allows);
+        var chosen = cuts.Count <= FewLinks ? cuts : cuts.OrderBy(_ => Search.Random.NextDouble()).Take(SampledCuts);
+        return chosen.Select(cut => Search.Try([cut], seed));
+    }
 
     // Every order of magnitude is about as likely as any other.
     private TimeSpan DrawLength()
