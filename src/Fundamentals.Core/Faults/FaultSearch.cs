@@ -139,7 +139,8 @@ public sealed partial class FaultSearch
         if (calm.EventCount <= 1 || calm.Nodes.Count < (faults is null ? 1 : 2))
         {
             throw new ArgumentException("The scenario must add a node to the simulation that it's given, or two nodes "
-                + "for the nemesis, and then run it. Model a client that may crash or pause as a service.", parameter);
+                + "for the nemesis, and then run it, as with sim.RunFor(10.Seconds). Model a client that may crash "
+                + "or pause as a service.", parameter);
         }
 
         _report = faults is null ? RunPhases(calm, seeds) : RunNemesis(calm, faults, seeds);

@@ -28,8 +28,8 @@ internal sealed class AimedSearch
     public IReadOnlyList<Phase> Phases => field ??=
     [
         new UserRaces(this),
-        new SingleFaults(this),
         new JobRaces(this),
+        new SingleFaults(this),
         new WrongClocks(this),
         new EverydayPairs(this),
         new TroubledRestarts(this),

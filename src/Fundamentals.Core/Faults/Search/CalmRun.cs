@@ -26,7 +26,7 @@ internal static class CalmRun
             throw KeepsState("The same run went differently.");
         if (!sim.GoalHistory!.SequenceEqual(second.Simulation.GoalHistory!))
             throw KeepsState("In a second run, a goal of sim.Eventually was true at other times.");
-        return first with { Failure = DescribeIfNobodyIsServed(sim.Clients) };
+        return first with { Failure = DescribeIfNobodyIsServed(sim) };
     }
 
     public static InvalidOperationException KeepsState(string evidence) => new(
@@ -90,11 +90,15 @@ internal static class CalmRun
         return false;
     }
 
-    private static string? DescribeIfNobodyIsServed(IReadOnlyList<Client> clients)
+    private static string? DescribeIfNobodyIsServed(Simulation sim)
     {
-        var unserved = clients.Where(client => client.IsServed is false).Select(client => client.Name).ToList();
-        return unserved.Count == 0 || clients.Any(client => client.IsServed is true)
-            ? null
-            : $"{NobodyIsServed} {string.Join(" and ", unserved)} got only timeouts or errors.";
+        var unserved = sim.Clients.Where(client => client.IsServed is false).Select(client => client.Name).ToList();
+        if (unserved.Count == 0 || sim.Clients.Any(client => client.IsServed is true))
+            return null;
+        var causes =
+            from node in sim.Nodes
+            from error in node.Service?.Errors ?? []
+            select $" {node.Name} throws {error.GetType().Name}: {error.Message}";
+        return $"{NobodyIsServed} {string.Join(" and ", unserved)} got only timeouts or errors.{string.Concat(causes)}";
     }
 }

@@ -6,6 +6,7 @@ internal sealed class Coverage
     private readonly HashSet<string> _clockReaders = [];
     private readonly HashSet<string> _waiters = [];
     private readonly HashSet<string> _servedClients = [];
+    private readonly HashSet<string> _participants = [];
     private readonly int[] _faultCounts = new int[Enum.GetValues<FaultKind>().Length];
 
     public TimeSpan LongestFault { get; private set; }
@@ -28,6 +29,9 @@ internal sealed class Coverage
 
     public bool HasServed(string client) => _servedClients.Contains(client);
 
+    /// <summary>Says whether a service has ever had a job, or sent or received a message.</summary>
+    public bool HasTakenPart(string service) => _participants.Contains(service);
+
     public void Add(Trial trial)
     {
         var sim = trial.Simulation;
@@ -37,13 +41,17 @@ internal sealed class Coverage
                 AddFault(scheduled);
         }
 
-        sim.Nodes.ForEach(AddNode);
+        foreach (var node in sim.Nodes)
+            AddNode(node, sim.Trace);
         AddClients(sim.Clients);
     }
 
     private static bool HasBegun(ScheduledFault scheduled, Simulation sim) => scheduled.Fault.Aim is null
         ? scheduled.At < sim.Now
         : sim.Trace.Strikes.Exists(strike => ReferenceEquals(strike.Fault, scheduled.Fault));
+
+    private static bool HasMessages(string node, Trace trace) =>
+        trace.Events.Any(happened => happened.Message is not null && happened.Node == node);
 
     private void AddFault(ScheduledFault scheduled)
     {
@@ -56,12 +64,14 @@ internal sealed class Coverage
             LongestFault = TimeScale.Max(LongestFault, scheduled.Length);
     }
 
-    private void AddNode(Node node)
+    private void AddNode(Node node, Trace trace)
     {
         if (node.HasReadClock)
             _clockReaders.Add(node.Name);
         if (node.Service is not { } service)
             return;
+        if (!HasTakenPart(node.Name) && (service.Jobs.Count > 0 || HasMessages(node.Name, trace)))
+            _participants.Add(node.Name);
         if (!service.IsPassive)
             _waiters.Add(node.Name);
         foreach (var error in service.Errors)

@@ -20,9 +20,12 @@ internal sealed class LateStarts(AimedSearch search)
     public IEnumerable<Trial> MeetUsers(Visit visit) =>
         TryEach(visit, DelaysToMeet(visit, step => step.User is not null && step.User != visit.User));
 
-    // The expiry of a cache entry or a lease is no step, so the usual lengths stand in for it.
-    public IEnumerable<Trial> MeetJobs(Visit visit) =>
-        TryEach(visit, search.Scale.Lengths.Concat(DelaysToMeet(visit, step => step.User is null)));
+    public IEnumerable<Trial> MeetJobs(Visit visit)
+    {
+        // An expiry that a node reads from its clock is no step, so the usual lengths stand in for it.
+        var expiries = search.Baseline.Nodes.Exists(node => node.HasReadClock) ? search.Scale.Lengths : [];
+        return TryEach(visit, expiries.Concat(DelaysToMeet(visit, step => step.User is null)));
+    }
 
     // Only steps at the same node can affect each other, so each lands just before and just after the other one.
     private IEnumerable<TimeSpan> DelaysToMeet(Visit visit, Func<OwnedStep, bool> isOther) =>

@@ -12,7 +12,11 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, bool returnsF
         if (leftOut.Count > 0)
             lines.Add($"Never exercised: {string.Join(", ", leftOut)}.");
         if (search.Starts.DeliberateOrders is [_, ..] orders)
-            lines.Add($"Your rules need {ListOf(orders)}, so the search took that order to be deliberate.");
+        {
+            lines.Add($"Check this: your rules hold only with {ListOf(orders)}, which the search took to be "
+                + "deliberate. If any order should work, swap their start times to see the failure.");
+        }
+
         return string.Join('\n', lines.Concat(Doubts()));
     }
 
@@ -83,6 +87,8 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, bool returnsF
                 yield return $"Check this: {client.Name} hasn't finished when the run ends, even without faults.";
         }
 
+        foreach (var node in calm.Nodes.Where(node => node.Service is not null && !Coverage.HasTakenPart(node.Name)))
+            yield return $"Check this: {node.Name} never gets a message or runs a job.";
         foreach (var (what, runCount) in Coverage.Exceptions)
             yield return Invariant($"Check this: {what} in {runCount:N0} runs.");
     }

@@ -42,11 +42,11 @@ public sealed class ClockTests
         var search = Searches.Run(sim =>
         {
             var ids = IssueIds(sim, isMonotonic: false);
-            sim.Never("an ID repeats", () => ids is [var first, var second] && first == second);
+            sim.Never("an ID repeats", () => ids is [var first, _, var third] && first == third);
             sim.RunFor(10.Seconds);
         });
 
-        Assert.Contains("api's clock jumps 3 s back", $"{search}");
+        Assert.Contains("api's clock jumps 6 s back", $"{search}");
     }
 
     [Fact]
@@ -55,7 +55,7 @@ public sealed class ClockTests
         var search = Searches.Run(sim =>
         {
             var ids = IssueIds(sim, isMonotonic: true);
-            sim.Never("IDs go back", () => ids is [var first, var second] && first > second);
+            sim.Never("IDs go back", () => ids is [var first, var second, ..] && first > second);
             sim.RunFor(10.Seconds);
         });
 
@@ -72,9 +72,11 @@ public sealed class ClockTests
         });
         sim.AddUser("Ann", async ann =>
         {
-            ids.Add(await ann.Call<long>("api", "next"));
-            await ann.Delay(3.Seconds);
-            ids.Add(await ann.Call<long>("api", "next"));
+            for (var request = 0; request < 3; request++)
+            {
+                ids.Add(await ann.Call<long>("api", "next"));
+                await ann.Delay(3.Seconds);
+            }
         });
         return ids;
     }

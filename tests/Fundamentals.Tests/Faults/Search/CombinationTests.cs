@@ -44,6 +44,7 @@ public sealed class CombinationTests
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public void Run_TooManySingleFaults_StillTriesEveryKind()
     {
         var kinds = new List<FaultKind>();

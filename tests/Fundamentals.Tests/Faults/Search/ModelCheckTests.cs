@@ -85,6 +85,14 @@ public sealed class ModelCheckTests
         Assert.Contains("Check this: Bob ends with a timeout or an error in every run", $"{search}");
     }
 
+    [Fact]
+    public void Run_AServiceThatNobodyCalls_IsMentioned() => Assert.Contains(
+        "Check this: spare never gets a message", $"{SearchShop(Sell, sim => sim.AddService("spare", Sell))}");
+
+    [Fact]
+    public void Run_AHandlerThatFailsEveryone_IsNamed() =>
+        Assert.Contains("api throws InvalidOperationException", SearchShop(api => api.Map("buy", Refuse)).Failure);
+
     private static void Sell(Service api) => api.Map("buy", () => { });
 
     private static void Refuse() => throw new InvalidOperationException("Not allowed.");

@@ -3,6 +3,8 @@ namespace Fundamentals.Faults;
 /// <summary>Sets each clock that the design reads ahead or behind: first all along, and then with a jump.</summary>
 internal sealed class WrongClocks(AimedSearch search) : Phase(search)
 {
+    private const int StepsToGoBack = 3;
+
     public override string Name => "wrong clocks";
 
     protected override int Budget => 400;
@@ -20,19 +22,16 @@ internal sealed class WrongClocks(AimedSearch search) : Phase(search)
 
     private IEnumerable<ScheduledFault> Jumps(string node)
     {
-        var previous = TimeSpan.Zero;
-        var previousInSeries = new Dictionary<Series, TimeSpan>();
-        foreach (var step in Search.Targets.Where(target => !target.IsMessage && target.Node == node))
-        {
-            foreach (var jump in Search.Menu.SkewBothWays(node, Scale.MaxClockError, step.At))
-                yield return jump;
-
-            // A clock that goes back by exactly this much repeats a reading, and so an ID that is made from it.
-            var gap = step.At - previousInSeries.GetValueOrDefault(step.Series, previous);
-            if (gap > TimeSpan.Zero && gap < Scale.MaxClockError)
-                yield return Search.Menu.Skew(node, -gap, step.At);
-            previous = step.At;
-            previousInSeries[step.Series] = step.At;
-        }
+        var steps = Search.Targets.FindAll(target => !target.IsMessage && target.Node == node);
+        return steps.SelectMany((step, index) =>
+            Search.Menu.SkewBothWays(node, Scale.MaxClockError, step.At).Concat(JumpsBack(step, steps[..index])));
     }
+
+    // A clock that goes back exactly to an earlier step repeats a reading, and so an ID that is made from it.
+    private IEnumerable<ScheduledFault> JumpsBack(Target step, List<Target> earlier) => earlier
+        .Where(other => other.Series == step.Series).TakeLast(StepsToGoBack)
+        .Union(earlier.TakeLast(StepsToGoBack))
+        .Select(other => step.At - other.At)
+        .Where(gap => gap < Scale.MaxClockError)
+        .Select(gap => Search.Menu.Skew(step.Node, -gap, step.At));
 }
