@@ -1,6 +1,6 @@
 namespace Fundamentals.Faults;
 
-/// <summary>Adds a wrong clock to other faults, because it may not matter until a node restarts or takes over.</summary>
+/// <summary>Adds a wrong clock to other faults, as it may not matter until a node restarts or takes over.</summary>
 internal sealed class ClockPairs(AimedSearch search) : Phase(search)
 {
     private const int FirstsPerKind = 12;
