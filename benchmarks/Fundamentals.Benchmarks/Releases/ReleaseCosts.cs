@@ -18,7 +18,7 @@ internal static partial class ReleaseCosts
     private static readonly Effort Native = new(Rounds: 9, Simulations: 300);
     private static readonly Effort InBrowser = new(Rounds: 3, Simulations: 100);
 
-    [GeneratedRegex(@"\d+(?= runs)", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
+    [GeneratedRegex(@"\d+(?= simulations counted)", RegexOptions.None, matchTimeoutMilliseconds: 1000)]
     private static partial Regex RunCount { get; }
 
     public static async Task PrintNativeAsync(string release)
@@ -38,7 +38,7 @@ internal static partial class ReleaseCosts
     /// <summary>Searches a large model once in each checkout, and prints the kernels' peak memory.</summary>
     public static async Task PrintMemoryAsync(string release)
     {
-        Console.WriteLine("| Checkout | Runs | CPU s | Peak before the search, MB | Peak, MB |\n|---|--:|--:|--:|--:|");
+        Console.WriteLine("| Checkout | Runs | CPU s | Peak before, MB | Peak, MB |\n|---|--:|--:|--:|--:|");
         var released = await SearchAsync("Release", release);
         var current = await SearchAsync("Current", ".");
         Console.WriteLine($"| Ratio | | {current.Seconds / released.Seconds:F2} | | {current.Mb / released.Mb:F2} |");
@@ -95,7 +95,7 @@ internal static partial class ReleaseCosts
 
     private static async Task<Sample> SampleAsync(CellTimer engine, string call)
     {
-        var (seconds, output) = await engine($"Workloads.{call} + \" runs\"");
+        var (seconds, output) = await engine($"Workloads.{call} + \" simulations counted\"");
         var runs = int.Parse(RunCount.Match(output).Value, CultureInfo.InvariantCulture);
         return new Sample(seconds, runs);
     }
