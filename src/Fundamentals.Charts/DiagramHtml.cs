@@ -33,7 +33,8 @@ internal static class DiagramHtml
     {
         var summary = $"<p>{WebUtility.HtmlEncode($"{search}").Replace("\n", "<br>", StringComparison.Ordinal)}</p>";
         return search.Failure is null ? summary : summary + Of(Lifelines.Of(search))
-            + $"<p><strong>Regression test</strong></p><pre>{WebUtility.HtmlEncode(search.ToTest())}</pre>";
+            + "<details><summary>Regression test</summary>"
+            + $"<pre>{WebUtility.HtmlEncode(search.ToTest())}</pre></details>";
     }
 
     /// <summary>Returns the same as plain text.</summary>

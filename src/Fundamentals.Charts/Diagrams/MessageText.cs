@@ -83,7 +83,7 @@ internal static class MessageText
         && !method.IsDefined(typeof(CompilerGeneratedAttribute));
 
     // The compiler names a property's field <Name>k__BackingField.
-    private static IEnumerable<(string Name, object? Value)> FieldsOf(object value) => FieldsOf(value.GetType())
+    public static IEnumerable<(string Name, object? Value)> FieldsOf(object value) => FieldsOf(value.GetType())
         .Take(MaxFields).Select(field => (field.Name.TrimStart('<').Split('>')[0], field.GetValue(value)));
 
     private static IEnumerable<FieldInfo> FieldsOf(Type? type) => type is null

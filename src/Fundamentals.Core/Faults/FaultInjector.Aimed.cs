@@ -3,8 +3,10 @@ namespace Fundamentals.Faults;
 // The faults that strike a single message or user, and the time that a system gets to recover from a schedule.
 public sealed partial class FaultInjector
 {
+    internal const string SenderCrashed = "the sender crashed first";
+
     private static readonly DeliveryDecision Lost = DeliveryDecision.Drop("lost");
-    private static readonly DeliveryDecision Unsent = DeliveryDecision.Drop("the sender crashed first");
+    private static readonly DeliveryDecision Unsent = DeliveryDecision.Drop(SenderCrashed);
 
     private readonly List<ActiveFault> _aimed = [];
     private TimeSpan? _runLength;

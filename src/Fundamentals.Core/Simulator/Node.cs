@@ -38,7 +38,7 @@ internal sealed class Node : INode, IReceiver
         get
         {
             HasReadClock = true;
-            return _simulation.GetUtcNow().AddTicks(_clock?.Error(_simulation.Now.Ticks) ?? 0);
+            return _simulation.GetUtcNow().AddTicks(ReadClockError());
         }
     }
 
@@ -103,6 +103,7 @@ internal sealed class Node : INode, IReceiver
         _simulation.Guard.Loop.RequireInside("SetTimer");
         var pending = new NodeTimer(this, timer);
         _simulation.Schedule(_clock?.ToTrueTime(after) ?? after, pending);
+        _simulation.Trace.StateLog?.RecordTimer(Name, pending, setBy: _simulation.Trace.Current);
         return pending;
     }
 
@@ -144,6 +145,7 @@ internal sealed class Node : INode, IReceiver
     {
         if (_simulation.Trace.StateLog is { } log && State is { } machine)
             log.RecordIfNeverStarted(_simulation.Now, Name, machine);
+        _simulation.Trace.StateLog?.RecordCrash(_simulation.Now, Name);
         _startEvent?.Cancel();
         (_isUp, IsRunning, _startEvent) = (false, false, null);
         Incarnation++;
@@ -181,6 +183,14 @@ internal sealed class Node : INode, IReceiver
     }
 
     private IHasState? State => Service is { HasState: false } ? null : Machine as IHasState;
+
+    private long ReadClockError()
+    {
+        var error = _clock?.Error(_simulation.Now.Ticks) ?? 0;
+        if (error != 0 && _simulation.Trace is { Current: > 0, StateLog: { } log } trace)
+            log.WrongReadings.Add(new(trace.Current, Name, new TimeSpan(error)));
+        return error;
+    }
 
     private void ScheduleStart()
     {

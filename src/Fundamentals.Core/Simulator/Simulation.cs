@@ -302,7 +302,9 @@ public sealed partial class Simulation : TimeProvider
         var host = new ServiceHost(this, startup, isDurable);
         AddNode(name, () => host);
         Guard.OnServiceAdded();
-        if (!isDurable)
+        if (isDurable)
+            Trace.Durable.Add(name);
+        else
             Trace.Forgetful.Add(name);
     }
 

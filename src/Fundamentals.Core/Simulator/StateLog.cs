@@ -10,12 +10,22 @@ namespace Fundamentals.Simulator;
 internal sealed record CopyChange(
     TimeSpan At, long Cause, string Node, string? Key, string? Value, bool IsOwner = true);
 
+/// <summary>A node has read its clock while that was wrong.</summary>
+/// <param name="Step">The ID of the delivery or timer that was being handled.</param>
+/// <param name="Node">The node.</param>
+/// <param name="Error">How far the clock was ahead, or behind if negative.</param>
+internal sealed record ClockReading(long Step, string Node, TimeSpan Error);
+
 /// <summary>What the nodes of a run held: as they describe it, and for replicas also as data to compare.</summary>
 internal sealed class StateLog
 {
     private readonly Dictionary<string, NodeState> _latest = new(StringComparer.Ordinal);
     private readonly Dictionary<(string Node, string Key), (string? Value, bool IsOwner)> _copies = [];
     private readonly SortedSet<string> _keys = new(StringComparer.Ordinal);
+    private readonly List<(string Node, NodeTimer Timer, long SetBy)> _timers = [];
+    private readonly Dictionary<(string Node, TimeSpan At), List<object>> _canceledTimers = [];
+
+    public List<ClockReading> WrongReadings { get; } = [];
 
     public List<StateChange> States { get; } = [];
 
@@ -51,6 +61,24 @@ internal sealed class StateLog
             // Its description may need what Start sets up, and recording must not change the run.
         }
     }
+
+    public void RecordTimer(string node, NodeTimer timer, long setBy) => _timers.Add((node, timer, setBy));
+
+    /// <summary>Finds the ID of the step that last set a timer before it fired, or 0.</summary>
+    public long StepThatSet(TraceEvent fired) => _timers.FindLast(entry =>
+        entry.Node == fired.Node && entry.SetBy < fired.Id && ReferenceEquals(entry.Timer.Timer, fired.Detail)).SetBy;
+
+    /// <summary>
+    /// Records the timers that a crash is about to cancel, because they leave no event in the trace.
+    /// </summary>
+    public void RecordCrash(TimeSpan at, string node)
+    {
+        var pending = _timers.Where(entry => entry.Node == node && entry.Timer.IsPending);
+        _canceledTimers.TryAdd((node, at), [.. pending.Select(entry => entry.Timer.Timer)]);
+    }
+
+    public List<object> TimersCanceled(string node, TimeSpan at) =>
+        _canceledTimers.GetValueOrDefault((node, at)) ?? [];
 
     private void RecordKeys(TimeSpan at, long cause, string node, IReplica store)
     {

@@ -139,6 +139,11 @@ public sealed class Trace
     /// <summary>Gets the services that lose their memory in every crash. Only the whole trace has them.</summary>
     internal List<string> Forgetful { get; } = [];
 
+    /// <summary>Gets the services whose variables survive every crash. Only the whole trace has them.</summary>
+    internal List<string> Durable { get; } = [];
+
+    internal bool IsService(string node) => Forgetful.Contains(node) || Durable.Contains(node);
+
     internal void Introduce(string name, bool isClient) => (isClient ? _clients : _nodes).Add(name);
 
     /// <summary>Records an event and returns its ID. With tracing off, this costs one comparison and returns 0.</summary>

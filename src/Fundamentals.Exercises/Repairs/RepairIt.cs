@@ -139,18 +139,15 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
             var run = Run(design, seed, faults, recordsState: true);
             var sim = run.Simulation;
             var verdict = $"Invariant broken: {sim.Violation}.";
-            var (heading, when) = faults.Faults.Count switch
-            {
-                0 => ("It takes no fault at all", "no fault"),
-                1 => ("One fault is enough", Describe(faults.Faults[0])),
-                var count => ($"It takes {count} faults", string.Join('\n', faults.Faults.Select(Describe))),
-            };
+            var isCalm = faults.Faults.Count == 0;
+            var when = isCalm ? "no fault" : string.Join('\n', faults.Faults.Select(Describe));
+            var calm = isCalm ? null : Run(design, seed, FaultSchedule.Empty, recordsState: true).Simulation.Trace;
             return exercise.Wrong($"{verdict} The picture shows your design's run.") with
             {
                 Tried = when,
                 Expected = exercise.Promise,
                 Got = run.Outcome(),
-                Diagram = FailureStory.Draw(sim.Trace, heading, verdict),
+                Diagram = FailureStory.Draw(sim.Trace, verdict, faults, calm),
             };
 
             static string Describe(ScheduledFault each) => each.For is { } length

@@ -42,9 +42,7 @@ internal static class Callouts
     /// <summary>Chooses the most important moments, and puts them in order of time.</summary>
     public static List<Callout> Of(Scene scene)
     {
-        // A failure's picture stops at the harm, when a delayed message may still be on its way.
-        var hops = scene.Hops
-            .Where(hop => hop.IsDecisive && (scene.Ends(hop) || (hop.Why is not null && scene.Options.EndsAt is not null)))
+        var hops = scene.Hops.Where(hop => hop.IsDecisive && scene.Ends(hop))
             .GroupBy(hop => hop is { IsLost: true, IsLate: false, Why: null, Incident: null }
                 ? $"{hop.Sent.Ticks} {hop.Message.From} {hop.Label}" : $"{hop.Flight.Sent.Id}")
             .Select(same => same.Skip(1).Any() ? ExplainLostBroadcast([.. same]) : Explain(same.First(), scene));

@@ -158,8 +158,6 @@ internal sealed class Drawing(Scene scene, Layout layout)
 
     private double DrawListed(double y)
     {
-        foreach (var earlier in SceneText.Earlier(scene))
-            y = _canvas.Note(y, earlier) + 4;
         foreach (var callout in layout.Callouts.Where(callout => callout.Number > 0))
         {
             var sentence = new NumberedSentence(callout.Number, callout.Text, callout.IsHarm);

@@ -70,6 +70,9 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     /// <summary>Gets a value indicating whether it's drawn in red.</summary>
     public bool IsHarm { get; init; }
 
+    /// <summary>Gets a value indicating whether it's bold because a failure's explanation mentions it.</summary>
+    public bool IsEvidence { get; init; }
+
     /// <summary>Gets the fault that struck it, if the diagram must name that.</summary>
     public Incident? Incident { get; init; }
 
@@ -92,7 +95,11 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     public Hue Hue => Why is { IsHarm: true } ? Hue.Fault
         : Change?.After.Hue is { } hue && hue != Hue.Empty ? hue : Carries?.Hue ?? Hue.Neutral;
 
-    public string Label => field ??= Words.Body(Message);
+    public string Label
+    {
+        get => field ??= Words.Body(Message);
+        init;
+    }
 
     /// <summary>Says whether another message has the same arrow and the same label.</summary>
     public bool Coincides(Hop other) => (Sent, Ended, Message.From, Message.To) ==

@@ -12,6 +12,7 @@ internal sealed record Misfit(object Subject, double Weight, string? Text = null
 internal sealed class Layout
 {
     private const double Far = 110;
+    private const double Near = 40;
     private const double LineCost = 7;
     private const int MaxSentencesInside = 3;
     private const int UncrowdedHops = 6;
@@ -56,7 +57,7 @@ internal sealed class Layout
     /// <summary>Gets the sentences that go below the picture.</summary>
     public List<Callout> Listed { get; } = [];
 
-    public bool IsBold(Hop hop) => hop.IsHarm || hop.Refusal is not null
+    public bool IsBold(Hop hop) => hop.IsHarm || hop.Refusal is not null || hop.IsEvidence
         || _scene.Options.Labeled?.Invoke(hop.Message) == true
         || Callouts.Exists(callout => ReferenceEquals(callout.Subject, hop));
 
@@ -209,7 +210,7 @@ internal sealed class Layout
                 && other.Sent == hop.Sent && (FanOf(other) == same.Key
                     || (hop.IsLost && other.IsLost && (hop.Message.From, hop.Label) == (other.Message.From, other.Label)))))
                 continue;
-            var search = NewSearch(isBold ? Far : 0);
+            var search = NewSearch(isBold ? Far : _scene.Told is null ? 0 : Near);
             var count = isResponse ? same.DistinctBy(one => (one.Message.From, one.Ended)).Count() : 1;
             foreach (var one in same)
                 SearchLabel(
@@ -217,10 +218,14 @@ internal sealed class Layout
             if (Add(search.Best) && search.Best!.Leader is null)
                 continue;
             Misfits.Add(isBold && search.Best is null
-                ? new(hop, 100, $"“{hop.Label}” ({OwnerOf(hop)})")
+                ? new(hop, 100, IsQuoted(hop) ? null : $"“{hop.Label}” ({OwnerOf(hop)})")
                 : new(hop, isBold || !hop.IsBetweenNodes ? 24 : 12));
         }
     }
+
+    // The reader doesn't miss a label if the arrow's own numbered sentence has the same words.
+    private bool IsQuoted(Hop hop) => _scene.Told is { } told && told.Exists(callout =>
+        ReferenceEquals(callout.Subject, hop) && callout.Text.Contains(hop.Label, StringComparison.Ordinal));
 
     private void SearchLabel(PlaceSearch search, Hop hop, string text, Font font)
     {
@@ -245,7 +250,9 @@ internal sealed class Layout
         foreach (var callout in shown.OrderByDescending(callout => callout.IsHarm ? int.MaxValue : callout.Number))
         {
             var (search, text) = (NewSearch(Far), callout.Brief ?? callout.Text);
-            var isInside = Captions.Count(caption => caption is { Number: > 0, Lines.Count: > 0 }) < MaxSentencesInside;
+            var isInside = _scene.Told is not null
+                ? !_scene.ListsSentences
+                : Captions.Count(caption => caption is { Number: > 0, Lines.Count: > 0 }) < MaxSentencesInside;
             for (var breaks = 0; isInside && breaks < 4 && !(search.Best?.Cost <= LineCost * breaks); breaks++)
                 SearchSentence(search, callout, Caption.Split(text, breaks + 1), LineCost * breaks);
             if (isInside && search.Best is not { Cost: < 44 })
@@ -274,6 +281,8 @@ internal sealed class Layout
             SearchAtArrow(search, sentence, hop, callout.Brief ?? callout.Text, cost);
         if (callout.Subject is Remark { IsBare: true } decision)
             search.Around(sentence, Rows.BoxOf(decision), cost);
+        if (_scene.Told is not null && callout.Subject is FaultSpan span)
+            Rows.BoxesOf(span).ToList().ForEach(box => search.Around(sentence, box, cost));
         if (LabelOf(callout.Subject) is not { } label)
             return;
         search.Beside(sentence, label.Box.Grow(label.Frame is null ? 5 : 0), cost + 16);

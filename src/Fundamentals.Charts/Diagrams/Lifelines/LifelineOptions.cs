@@ -94,6 +94,9 @@ public sealed record LifelineOptions
     /// <summary>Gets which messages are bold and labeled, without a number or a sentence.</summary>
     internal Func<Message, bool>? Labeled { get; init; }
 
+    /// <summary>Gets the nodes and clients that have a line, even if they're idle or there are too many.</summary>
+    internal IReadOnlyList<string> Involved { get; init; } = [];
+
     /// <summary>Gets the time at which the picture stops, even if messages are in flight.</summary>
     internal TimeSpan? EndsAt { get; init; }
 

@@ -32,20 +32,16 @@ public static class Lifelines
     }
 
     /// <summary>
-    /// Draws the failure that a search found, from its faults to the moment at which the invariant broke. If it found
-    /// none, this draws the run without faults.
+    /// Draws the failure that a search found: its faults, the harm, and the steps that connect them. If it found none,
+    /// this draws the run without faults.
     /// </summary>
     /// <param name="search">The finished search.</param>
     public static Diagram Of(FaultSearch search)
     {
         ArgumentNullException.ThrowIfNull(search);
-        var title = search.Schedule.Faults.Count switch
-        {
-            0 => "The run without faults",
-            1 => "One fault is enough",
-            var count => $"It takes {count} faults",
-        };
-        return FailureStory.Draw(search.Trace, title, search.Failure);
+        return search.Failure is { } failure
+            ? FailureStory.Draw(search.Trace, failure, search.Schedule, search.CalmTrace)
+            : Of(search.Trace, "The run without faults");
     }
 
     /// <summary>Draws a run.</summary>

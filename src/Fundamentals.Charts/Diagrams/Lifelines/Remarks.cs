@@ -29,10 +29,10 @@ internal sealed record Remark(string Line, TimeSpan At, string Text, string Acti
 /// <summary>Finds a trace's remarks.</summary>
 internal static class Remarks
 {
-    private const string CallTimesOut = "call times out";
-
     // A longer note is a sentence, which would compete with the numbered ones.
-    private const int MaxLabel = 24;
+    public const int MaxLabel = 24;
+
+    private const string CallTimesOut = "call times out";
 
     public static List<Remark> Of(Trace trace, Holdings holdings, Effects effects, LifelineOptions options)
     {

@@ -44,10 +44,6 @@ internal sealed partial record Scene
         .. Lines.Select(line => Variables(line).Select(held => held.From)),
     ];
 
-    // A delayed message can be the whole cause of a failure, so its arrow enters from the picture's left edge.
-    private bool IsCarriedOver(Hop hop, TimeSpan from) =>
-        hop.Ended >= from && hop.Why is not null && Options.Labeled?.Invoke(hop.Message) == true;
-
     private Remark Numbered(Remark note) =>
         note with { Why = new(Decisions.Sentence(Trace.Whole.Events[(int)note.EventId - 1]), false), IsBare = true };
 
@@ -57,7 +53,7 @@ internal sealed partial record Scene
         var to = Series().SelectMany(times => times.Where(time => !isLate || time >= from).Skip(limit).Take(1))
             .Append(To).Min();
         to = to < from ? from : to;
-        var sent = Hops.FindAll(hop => hop.Sent <= to && (!isLate || hop.Sent >= from || IsCarriedOver(hop, from)));
+        var sent = Hops.FindAll(hop => hop.Sent <= to && (!isLate || hop.Sent >= from));
         var routine = sent.FindAll(hop => hop.IsRoutine);
         var hops = sent.Where(hop => !hop.IsRoutine).Take(limit)
             .Concat(routine.Where((_, i) => i % ((routine.Count / MaxRoutine) + 1) == 0))

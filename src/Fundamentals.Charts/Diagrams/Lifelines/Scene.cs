@@ -44,6 +44,15 @@ internal sealed partial record Scene(
     /// <summary>Gets the faults that no author has explained.</summary>
     public List<Incident> Incidents { get; private init; } = [];
 
+    /// <summary>Gets the sentences that explain a failure, or null if <see cref="Callouts"/> chooses them.</summary>
+    public List<Callout>? Told { get; init; }
+
+    /// <summary>Gets a value indicating whether those sentences go below the picture.</summary>
+    public bool ListsSentences { get; init; }
+
+    /// <summary>Gets the bars of a failure's picture, or null if every value has its own.</summary>
+    public List<Holding>? ShortBars { get; init; }
+
     public static Scene Of(Trace trace, LifelineOptions options)
     {
         var flights = Flights.Of(trace);
@@ -53,8 +62,8 @@ internal sealed partial record Scene(
         var active = flights.SelectMany(flight => (string[])[flight.Message.From, flight.Message.To])
             .Concat(remarks.Select(remark => remark.Line))
             .Concat(ReferenceEquals(trace, trace.Whole) ? trace.Nodes : options.Order.Intersect(trace.Nodes))
-            .Distinct().ToList();
-        var arranged = Arrange(Choose(active, trace, flights, holdings), trace, flights);
+            .Union(options.Involved).ToList();
+        var arranged = Arrange(Choose(active, options.Involved, trace, flights, holdings), trace, flights);
         var lines = options.Order.Intersect(arranged).Union(arranged).ToList();
         var drawn = flights.Where(flight => flight.Message is var message
             && message.From != message.To && lines.Contains(message.From) && lines.Contains(message.To));
@@ -65,7 +74,8 @@ internal sealed partial record Scene(
                 ? hop with { Incident = struck, IsEmphasized = true, IsRoutine = false, IsNoise = false }
                 : hop);
         var times = trace.Events.Select(happened => happened.At).Concat(hops.Select(hop => hop.Sent));
-        var from = ReferenceEquals(trace, trace.Whole) ? TimeSpan.Zero : times.DefaultIfEmpty().Min();
+        var startsWithFault = options.EndsAt is not null && trace.Events is [{ Kind: TraceKind.Fault }, ..];
+        var from = ReferenceEquals(trace, trace.Whole) || startsWithFault ? TimeSpan.Zero : times.DefaultIfEmpty().Min();
         var to = options.EndsAt ?? times.Concat(hops.Select(hop => hop.Ended)).DefaultIfEmpty().Max();
         var periods = options.Periods.Where(period => lines.Contains(period.Line) && period.To >= from);
         return new Scene(trace, lines, holdings, hops, remarks.FindAll(remark => lines.Contains(remark.Line)))
@@ -82,10 +92,12 @@ internal sealed partial record Scene(
     }
 
     /// <summary>Lists what a line holds during the scene. A value that lasted no time has no bar.</summary>
-    public IEnumerable<Holding> Bars(string line) => During(Holdings.Of(line));
+    public IEnumerable<Holding> Bars(string line) =>
+        ShortBars?.Where(held => held.Node == line && !held.IsVariable) ?? During(Holdings.Of(line));
 
     /// <summary>Lists the values of a line's deciding variable during the scene.</summary>
-    public IEnumerable<Holding> Variables(string line) => During(Holdings.VariablesOf(line));
+    public IEnumerable<Holding> Variables(string line) =>
+        ShortBars?.Where(held => held.Node == line && held.IsVariable) ?? During(Holdings.VariablesOf(line));
 
     public IEnumerable<Holding> AllBars(string line) => Bars(line).Concat(Variables(line));
 
@@ -99,7 +111,9 @@ internal sealed partial record Scene(
         all.TakeWhile(held => held.From <= To).Where(held => held.To > From && held.To > held.From);
 
     // If there are too many, the lines go to the first stale read and the first faults, and then to whatever those talk to.
-    private static List<string> Choose(List<string> active, Trace trace, IReadOnlyList<Flight> flights, Holdings holdings)
+    private static List<string> Choose(
+        List<string> active, IReadOnlyList<string> required,
+        Trace trace, IReadOnlyList<Flight> flights, Holdings holdings)
     {
         if (active.Count <= MaxLines)
             return active;
@@ -108,7 +122,8 @@ internal sealed partial record Scene(
             .Concat(Barriers.Victims(
                 trace.Events.Select(happened => (happened.Detail as FaultChange)?.Fault).OfType<Fault>()))
             .Intersect(active).Take(MaxLines / 2).ToList();
-        var chosen = involved.Concat(messages.Where(message => Ends(message).Any(involved.Contains)).SelectMany(Ends))
+        var chosen = required.Concat(involved)
+            .Concat(messages.Where(message => Ends(message).Any(involved.Contains)).SelectMany(Ends))
             .Union(active).Take(MaxLines).ToHashSet();
         return active.FindAll(chosen.Contains);
 

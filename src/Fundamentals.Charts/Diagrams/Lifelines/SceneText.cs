@@ -1,5 +1,3 @@
-using Fundamentals.Simulator;
-
 namespace Fundamentals.Charts.Diagrams;
 
 /// <summary>The text around a lifelines diagram, and its text alternative.</summary>
@@ -15,21 +13,12 @@ internal static class SceneText
         var hasBareStripes = scene.Lines.SelectMany(scene.Bars).SelectMany(layout.Rows.StripesOf).Any()
             && !layout.Captions.Exists(caption => caption.Lines is [OutOfDate]);
         var hasHeadless = scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop));
+        var hasFaded = scene.Told is not null && layout.Rows.Routine.Count > 0;
         return ((hasBareStripes ? " Stripes mean out of date." : "")
             + (scene.Hops.Exists(hop => hop.IsNoise) ? " Messages without news are left out." : "")
+            + (hasFaded ? " Other traffic is faint and thinned out." : "")
             + (hasHeadless ? " A line without a head is in flight." : "")).TrimStart();
     }
-
-    /// <summary>Tells what a search's picture would have marked before its start, because it may be the only fault.</summary>
-    public static IEnumerable<string> Earlier(Scene scene) =>
-        from happened in scene.Trace.Events.TakeWhile(each => scene.Options.EndsAt is not null && each.At < scene.From)
-        let sentence = scene.Options.Explain?.Invoke(happened)
-        where sentence is not null
-        let route = happened is { Kind: TraceKind.Send, Message: { } sent }
-            ? $", from {Words.Name(sent.From)} to {Words.Name(sent.To)}" : ""
-        let drawn = scene.Hops.Find(hop => hop.Flight.Sent.Id == happened.Id)
-        select drawn is null ? $"Before this picture, at {Words.Time(happened.At)}{route}: {sentence}"
-            : $"Before this picture, at {Words.Time(happened.At)}: {Words.Name(drawn.Message.From)} sends “{drawn.Label}”.";
 
     /// <summary>Names the faults that have neither a number nor a mark, such as those that a filter removed.</summary>
     public static string? Untold(Scene scene, List<Callout> callouts) => Incident.Note(scene.Incidents.FindAll(incident =>
@@ -66,7 +55,7 @@ internal static class SceneText
         var hops = scene.Hops.Where(hop => !hop.IsRoutine).Select(hop =>
             $"{Words.Time(hop.Sent)} {Words.Name(hop.Message.From)} → {Words.Name(hop.Message.To)}: {hop.Label}"
             + (hop.Refusal is null ? hop.Fate : $" ({hop.Refusal})"));
-        var remarks = scene.Remarks.Select(remark =>
+        var remarks = scene.Remarks.Where(remark => remark.Text is not "").Select(remark =>
             $"{Words.Name(remark.Line)} at {Words.Time(remark.At)}: {remark.Text}");
         var periods = scene.Periods.Select(period =>
             $"{Words.Name(period.Line)} from {Words.Time(period.From)} to {Words.Time(period.To)}: "
@@ -74,7 +63,6 @@ internal static class SceneText
         return
         [
             $"Lifelines of {Numbers.List(scene.Lines.ConvertAll(Words.Name))}.",
-            .. Earlier(scene),
             .. callouts.Select(callout => callout.Number > 0 ? $"({callout.Number}) {callout.Text}" : callout.Text),
             Untold(scene, callouts),
             verdict?.Text,

@@ -42,14 +42,20 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
         var exempt = During(begin, whole).TakeWhile(_ => fault.Kind is FaultKind.Isolate)
             .Where(happened => happened.Kind is TraceKind.Deliver && happened.Node == fault.Nodes[0])
             .Select(happened => happened.Message!.From).Except(whole.Nodes).Except(whole.Homes.Keys).ToList();
-        var length = end.At > begin.At ? $" for {Code.Words(end.At - begin.At)}" : "";
-        return Words.Sentence(fault).TrimEnd('.') + length + KeepsMemory(begin, whole) switch
+        return Words.Sentence(fault).TrimEnd('.') + LengthOf(begin, whole) + KeepsMemory(begin, whole) switch
         {
             true => ", and restarts with its state intact, as if it were on disk.",
             false => ", and loses its memory and work in progress.",
             _ when fault.Kind is FaultKind.Crash && end.Id > 0 => ", and restarts.",
             _ => exempt is [] ? "." : $", but not from {Words.List(exempt.ConvertAll(Words.Name))}.",
         };
+    }
+
+    /// <summary>Says how long a fault lasts, as in " for 2 s", or nothing if it never ends.</summary>
+    public static string LengthOf(TraceEvent begin, Trace whole)
+    {
+        var length = EndOf(begin, whole).At - begin.At;
+        return length > TimeSpan.Zero ? $" for {Code.Words(length)}" : "";
     }
 
     /// <summary>Says whether a crashed node restarts as it was, or returns null if the run doesn't show that.</summary>

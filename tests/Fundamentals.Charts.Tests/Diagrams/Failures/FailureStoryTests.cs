@@ -7,7 +7,7 @@ namespace Fundamentals.Charts.Tests.Diagrams;
 public sealed class FailureStoryTests
 {
     [Fact]
-    public void Of_AMessageDelayedFromBeforeThePicture_DrawsItsArrowFromTheLeftEdge()
+    public void Of_AFaultLongBeforeTheHarm_KeepsBothAndShortensTheTimeBetween()
     {
         var diagram = Draw(sim =>
         {
@@ -29,14 +29,13 @@ public sealed class FailureStoryTests
             });
             sim.Never("a stale write is saved", () => isStale);
             sim.RunFor(10.Seconds);
-        });
+        }, without: [FaultKind.LateStart]);
         var picture = new SvgLayout(diagram);
 
-        Assert.Contains("Not shown: the run before", picture.Prose);
-        Assert.Contains("Before this picture, at 0 ms: Ann sends “save”.", picture.Prose);
-        Assert.Matches(@"\(1\) Fault: “save” arrives \d s late", diagram.AltText);
+        Assert.DoesNotContain("Not shown", picture.Prose);
+        Assert.Contains("(38 changes)", picture.Prose);
+        Assert.Matches(@"\(1\) Fault: “save” is delayed by \d s", diagram.AltText);
         var arrow = picture.Lines(LayoutTests.Bold).MinBy(line => line.X1)!;
-        Assert.InRange(arrow.X1 - picture["Ann"].Right, 0, 20);
         Assert.True(arrow.X2 > picture["version 39"].Right, $"The arrow ends at {arrow.X2}.");
         picture.AssertLegible("A late message");
     }
@@ -58,7 +57,7 @@ public sealed class FailureStoryTests
         }));
 
         Assert.Equal(2, picture.Texts.Count(text => text.Value == "lock"));
-        Assert.Single(picture.Texts, text => text.Value == "busy");
+        Assert.Single(picture.Texts, text => text.Value == "lock → busy");
         picture.AssertLegible("A retry");
     }
 
@@ -77,10 +76,30 @@ public sealed class FailureStoryTests
             sim.AddUser("Bob", after: 50.Milliseconds, async bob => bob.Send("db", "ship"));
             sim.Never("an unsaved order ships", () => isShipped && !isSaved);
             sim.RunFor(10.Seconds);
-        }, without: [FaultKind.Loss]);
+        }, without: [FaultKind.Loss, FaultKind.LateStart]);
 
-        Assert.Matches(@"\(1\) Fault: “save” arrives \d+ ms late", diagram.AltText);
+        Assert.Matches(@"\(1\) Fault: “save” is delayed by \d+ ms", diagram.AltText);
         new SvgLayout(diagram).AssertLegible("A message in flight");
+    }
+
+    [Fact]
+    public void Of_ARaceFromALaterStart_CountsNoFault()
+    {
+        var picture = new SvgLayout(Draw(BuggyDesigns.LostUpdate));
+
+        Assert.Contains("Invariant broken without any fault, when Ann starts", picture.Prose);
+        Assert.Contains("db gives two “get” calls the same answer, “0”.", picture.Prose);
+        Assert.Contains("Then db handles another “Set(1)” from api.", picture.Prose);
+    }
+
+    [Fact]
+    public void Html_AFailure_FoldsTheRegressionTestButNotThePicture()
+    {
+        var token = TestContext.Current.CancellationToken;
+
+        var html = DiagramHtml.Of(FaultSearch.Run(BuggyDesigns.DoubleCharge, cancellationToken: token));
+
+        Assert.Matches(@"(?s)<img .*<details><summary>Regression test</summary><pre>\[Fact].*</details>$", html);
     }
 
     private static Diagram Draw(Action<Simulation> scenario, FaultKind[]? without = null) =>

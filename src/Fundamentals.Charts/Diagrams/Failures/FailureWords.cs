@@ -1,0 +1,93 @@
+using System.Globalization;
+using Fundamentals.Faults;
+using Fundamentals.Histories;
+using Fundamentals.Simulator;
+using Fundamentals.Tracing;
+
+namespace Fundamentals.Charts.Diagrams;
+
+/// <summary>How the picture of a failure names messages and changes.</summary>
+internal static class FailureWords
+{
+    private const int MaxReason = 24;
+
+    public static string Quote(Flight flight) => $"“{Body(flight)}”";
+
+    public static string Owned(Flight flight) => $"{flight.Sender}'s {Quote(flight)}";
+
+    public static string Value(string? text) => text is null ? "nothing" : $"“{Words.Text(text)}”";
+
+    public static string ClockError(TimeSpan error) =>
+        $"{Code.Words(error.Duration())} {(error < TimeSpan.Zero ? "behind" : "ahead")}";
+
+    /// <summary>Says that a node handles a message, and how that changes the node.</summary>
+    public static string Handling(this FailedRun run, Flight flight)
+    {
+        var isRepeat = run.Traffic.HandledBy(flight.Message.To)
+            .TakeWhile(other => other.ArrivesBefore(flight.Arrival))
+            .Any(other => other.Sender == flight.Sender && other.Content == flight.Content);
+        var message = isRepeat ? $"another {Quote(flight)} from {flight.Sender}" : Owned(flight);
+        var change = run.ChangeBy(flight.Arrival) is { } words ? $", and {words}" : "";
+        return $"{flight.Receiver} handles {message}{change}";
+    }
+
+    /// <summary>
+    /// Names a message in a sentence. Many responses read "OK", so a response is named by its request.
+    /// </summary>
+    public static string Describe(this Traffic traffic, Flight flight) =>
+        traffic.RequestOf(flight) is { } request ? $"the response to {Quote(request)}" : Quote(flight);
+
+    /// <summary>Gives the label of a message's arrow.</summary>
+    public static string Label(this Traffic traffic, Flight flight, bool namesRequest)
+    {
+        if (namesRequest && traffic.RequestOf(flight) is { } request)
+        {
+            var named = $"{request.Name} → {Body(flight)}";
+            if (named.Length <= Words.MaxValue)
+                return Words.Text(named);
+        }
+
+        return Body(flight);
+    }
+
+    /// <summary>Says how a step changed its node, as the words that follow the node's name, or returns null.</summary>
+    public static string? ChangeBy(this FailedRun run, TraceEvent step) => run.Holdings.ChangeBy(step) switch
+    {
+        null => null,
+        ({ Text: null }, var after) => $"stores “{after.Label}”",
+        (var before, { Text: null }) => $"removes “{before.Label}”",
+        var (before, after) => $"replaces “{before.Label}” with “{after.Label}”",
+    };
+
+    private static string Body(Flight flight) => Words.Text(flight.Message.Body switch
+    {
+        Refusal { IsFromService: true } refusal =>
+            refusal.Reason.Length <= MaxReason ? $"error: {refusal.Reason}" : "error",
+        bool => flight.Name,
+        DateTimeOffset time => TimeOfDay(time),
+        _ => WithFieldNames(flight) ?? Words.Body(flight.Message),
+    });
+
+    // Wallet(3, 3) doesn't say which number is the version, and a date leaves no room for the time of day.
+    private static string? WithFieldNames(Flight flight)
+    {
+        var isRecord = Message.LabelOf(flight.Message.Body).StartsWith($"{flight.Name} {{", StringComparison.Ordinal);
+        var fields = isRecord ? MessageText.FieldsOf(flight.Message.Body).ToList() : [];
+        if (fields is [(_, int or long)] || !fields.Exists(field => NeedsName(field.Value)))
+            return null;
+        var named = Write(fields.Select(field =>
+            (NeedsName(field.Value) ? $"{field.Name}: " : "") + Field(field.Value)));
+        return named.Length <= Words.MaxValue ? named : Write(fields.Select(field => Field(field.Value)));
+
+        string Write(IEnumerable<string> parts) => $"{flight.Name}({string.Join(", ", parts)})";
+    }
+
+    private static bool NeedsName(object? value) =>
+        value is bool or int or long or double or decimal or DateTimeOffset;
+
+    private static string Field(object? value) => value is DateTimeOffset time
+        ? TimeOfDay(time)
+        : MessageText.Value(value).Replace("\"", "", StringComparison.Ordinal);
+
+    private static string TimeOfDay(DateTimeOffset time) => time.ToString("H:mm:ss.FFF", CultureInfo.InvariantCulture);
+}

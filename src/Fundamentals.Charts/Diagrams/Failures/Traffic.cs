@@ -1,0 +1,103 @@
+using Fundamentals.Simulator;
+using Fundamentals.Tracing;
+
+namespace Fundamentals.Charts.Diagrams;
+
+/// <summary>The messages of a run up to one event: which belong together, and which carry no news.</summary>
+internal sealed class Traffic
+{
+    // An exchange that takes place more often than this, and changes nothing, is a poll or a heartbeat.
+    private const int MaxRepeats = 2;
+
+    private readonly long _lastId;
+    private readonly Dictionary<long, Flight> _byEvent = [];
+    private readonly Dictionary<long, Flight> _requests = []; // By the event that sent the response.
+    private readonly Dictionary<long, Flight> _responses = []; // By the event that sent the request.
+    private readonly HashSet<long> _changes;
+    private readonly HashSet<long> _idle = [];
+
+    public Traffic(Trace trace, long lastId = long.MaxValue)
+    {
+        Trace = trace;
+        _lastId = lastId;
+        _changes = [.. trace.States.Select(change => change.Cause)];
+        All = [.. Flights.Of(trace).Where(flight => flight.Sent.Id <= lastId)];
+        Delivered = [.. All.Where(HasArrived).OrderBy(flight => flight.Arrival.Id)];
+        IndexEvents();
+        PairCalls();
+        FindIdle();
+    }
+
+    public Trace Trace { get; }
+
+    /// <summary>Gets the messages in the order in which they were sent.</summary>
+    public List<Flight> All { get; }
+
+    /// <summary>Gets the messages that were handled, in that order.</summary>
+    public List<Flight> Delivered { get; }
+
+    /// <summary>Finds the message that an event sends, delivers, drops or gives up on.</summary>
+    public Flight? FlightOf(TraceEvent happened) =>
+        _byEvent.GetValueOrDefault(happened.Kind is TraceKind.Timeout ? happened.Cause : happened.Id);
+
+    public Flight? RequestOf(Flight response) => _requests.GetValueOrDefault(response.Sent.Id);
+
+    public Flight? ResponseTo(Flight request) => _responses.GetValueOrDefault(request.Sent.Id);
+
+    public bool IsResponse(Flight flight) => _requests.ContainsKey(flight.Sent.Id);
+
+    public bool HasArrived(Flight flight) => flight.Arrived && flight.Arrival.Id <= _lastId;
+
+    public bool ChangesReceiver(Flight flight) => HasArrived(flight) && _changes.Contains(flight.Arrival.Id);
+
+    public bool IsIdle(Flight flight) => _idle.Contains((RequestOf(flight) ?? flight).Sent.Id);
+
+    /// <summary>Lists the requests and one-way messages that a node handled.</summary>
+    public IEnumerable<Flight> HandledBy(string node) =>
+        Delivered.Where(flight => flight.Message.To == node && !IsResponse(flight));
+
+    private void IndexEvents()
+    {
+        foreach (var flight in All)
+        {
+            _byEvent[flight.Sent.Id] = flight;
+            if (flight.End is { } end)
+                _byEvent[end.Id] = flight;
+        }
+    }
+
+    private void PairCalls()
+    {
+        var calls = All.Where(flight => flight.Message.Request > 0).GroupBy(flight => flight.Message.Request);
+        foreach (var call in calls)
+        {
+            var caller = call.First().Message.From;
+            var responses = call.Where(flight => flight.Message.From != caller && flight.Message.To == caller);
+            foreach (var response in responses)
+                Pair(response, call);
+        }
+    }
+
+    // A request can arrive twice, and each copy gets its own response.
+    private void Pair(Flight response, IEnumerable<Flight> call)
+    {
+        var handled = call.Where(flight => flight.Message.To == response.Message.From)
+            .Where(flight => flight.ArrivesBefore(response.Sent));
+        if (handled.MaxBy(flight => flight.Arrival.Id) is not { } request)
+            return;
+        _requests[response.Sent.Id] = request;
+        _responses.TryAdd(request.Sent.Id, response);
+    }
+
+    private void FindIdle()
+    {
+        var exchanges = All.Where(flight => !IsResponse(flight) && !ChangesReceiver(flight))
+            .GroupBy(flight => $"{flight.Message.From}\n{flight.Content}\n{ResponseTo(flight)?.Content}");
+        foreach (var same in exchanges.Where(same => same.Count() > MaxRepeats))
+        {
+            // The first response to a poll is news.
+            var news = ResponseTo(same.First()) is null ? 0 : 1;
+            _idle.UnionWith(same.Skip(news).Select(flight => flight.Sent.Id));
+        }
+    }
+}
