@@ -27,6 +27,9 @@ internal static class Words
         return Font.Clean(text[..12], 12) + "…" + Font.Clean(text[start..], MaxValue - 13);
     }
 
+    /// <summary>Gives what messages of one kind share: a word, an HTTP method and path, or else a type.</summary>
+    public static object KindOf(object body) => body is string or INamedBody ? Fault.NameOf(body) : body.GetType();
+
     // A record prints a collection as the name of its type, and null as nothing at all.
     public static string Body(Message message) => Text(
         message.Body is not (string or ILabeled) && Message.LabelOf(message.Body) is var label

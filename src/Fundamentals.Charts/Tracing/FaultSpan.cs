@@ -28,6 +28,9 @@ internal sealed record FaultSpan(Fault Fault, TimeSpan From, TimeSpan To, TimeSp
     /// <summary>Gets the red with which a chart shades a fault. A crash is darker, and overlapping faults add up.</summary>
     public static string FillOf(FaultKind kind) => Palette.Translucent(Palette.Harm, kind == FaultKind.Crash ? 0.25 : 0.1);
 
+    public TraceEvent BeginIn(Trace whole) => whole.Events.First(happened =>
+        happened.At == Begin && happened.Detail is FaultChange { Begins: true } change && change.Fault == Fault);
+
     private static TimeSpan Max(TimeSpan one, TimeSpan other) => one > other ? one : other;
 
     private static TimeSpan Min(TimeSpan one, TimeSpan other) => one < other ? one : other;

@@ -10,6 +10,9 @@ namespace Fundamentals.Simulator;
 internal sealed record CopyChange(
     TimeSpan At, long Cause, string Node, string? Key, string? Value, bool IsOwner = true);
 
+/// <summary>What equal replicas share. All services have one type, so only durability tells them apart.</summary>
+internal readonly record struct NodeClass(Type Type, bool IsDurableService);
+
 /// <summary>A node has read its clock while that was wrong.</summary>
 /// <param name="Step">The ID of the delivery or timer that was being handled.</param>
 /// <param name="Node">The node.</param>
@@ -32,14 +35,14 @@ internal sealed class StateLog
     public List<CopyChange> Copies { get; } = [];
 
     /// <summary>Gets each node's class, which tells a cache from the database behind it.</summary>
-    public Dictionary<string, Type> Classes { get; } = new(StringComparer.Ordinal);
+    public Dictionary<string, NodeClass> Classes { get; } = new(StringComparer.Ordinal);
 
     public void Record(TimeSpan at, long cause, string node, IHasState machine)
     {
         var state = machine.DescribeState() ?? new NodeState(Value: null);
         var before = _latest.GetValueOrDefault(node);
         _latest[node] = state;
-        Classes[node] = machine.GetType();
+        Classes[node] = new(machine.GetType(), IsDurableService: machine is ServiceHost { IsDurable: true });
         if (state != before)
             States.Add(new StateChange(at, node, state, cause));
         if (state is { IsReplica: true, Store: { } store })

@@ -1,5 +1,6 @@
 using Fundamentals.Faults;
 using Fundamentals.Networking;
+using Fundamentals.Simulator;
 using Fundamentals.Tracing;
 
 namespace Fundamentals.Charts.Diagrams;
@@ -74,7 +75,8 @@ internal static class Callouts
             return new(Font.Clean(failure, 300), IsHarm: true);
         if (Explanation.OfInvariants(scene.Trace) is { } judged)
             return judged;
-        if (scene.IsCutShort || scene.Holdings.Freshness.DifferenceAt(scene.To, scene.Lines) is not { } difference)
+        var holders = scene.Lines.FindAll(line => scene.Holdings.At(line, scene.To)?.To > scene.To);
+        if (scene.IsCutShort || scene.Holdings.Freshness.DifferenceAt(scene.To, holders) is not { } difference)
             return null;
 
         // A replica that is only behind has done no harm yet, and a message in flight may still settle a conflict.
@@ -102,7 +104,8 @@ internal static class Callouts
 
         // The other faults' labels say all there is to say.
         static bool NeedsWords(Callout fault) =>
-            fault.Subject is Hop or FaultSpan { Fault.Kind: FaultKind.Crash, End: not null };
+            fault.Subject is Hop or FaultSpan { Fault.Kind: FaultKind.Crash, End: not null }
+                || fault.Incident!.IsBypassed;
     }
 
     // Lost news, a new leader or a client's overwrite explains what follows. A fault that had no effect, or
@@ -253,7 +256,8 @@ internal static class Callouts
 
     // The sentence uses the arrow's own words, without the fields if they follow the name of a type.
     private static string Type(Hop hop) =>
-        Words.Text(BodyType.NameOf(hop.Message.Body)) is var type && hop.Label.StartsWith(type, StringComparison.Ordinal)
+        Words.Text((hop.Message.Body as INamedBody)?.Name ?? BodyType.NameOf(hop.Message.Body)) is var type
+        && hop.Label.StartsWith(type, StringComparison.Ordinal)
             ? type
             : $"“{hop.Label}”";
 }

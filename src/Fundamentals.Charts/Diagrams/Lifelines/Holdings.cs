@@ -14,8 +14,8 @@ internal sealed record Holding(string Node, NodeState State, string? Text, TimeS
     /// <summary>Gets or sets the color of its value or term, or red if the author calls its cause harm.</summary>
     public required Hue Hue { get; set; }
 
-    /// <summary>Gets the periods in which another replica had something newer.</summary>
-    public List<Period> Stale { get; } = [];
+    /// <summary>Gets or sets the periods in which another replica had something newer.</summary>
+    public List<Period> Stale { get; set; } = [];
 
     /// <summary>Gets the run's first long texts, from which this one's label must differ.</summary>
     public required List<string> LongTexts { get; init; }
@@ -55,6 +55,11 @@ internal sealed class Holdings
         Freshness = new Freshness(trace, Calls);
         foreach (var (node, held) in _byNode)
             MarkStale(held, Freshness.StalePeriods(node));
+        foreach (var crash in Wipes.Of(trace.Whole))
+        {
+            Wipes.Cut(_byNode.GetValueOrDefault(crash.Fault.Nodes[0], []), crash);
+            Wipes.Cut(_variables.GetValueOrDefault(crash.Fault.Nodes[0], []), crash);
+        }
     }
 
     public StoreCalls Calls { get; }
@@ -73,7 +78,7 @@ internal sealed class Holdings
 
     public IReadOnlyList<Holding> VariablesOf(string node) => _variables.GetValueOrDefault(node) ?? [];
 
-    /// <summary>Finds what a node held once everything at that time had happened.</summary>
+    /// <summary>Finds what a node held once everything at that time had happened, unless a crash wiped it.</summary>
     public Holding? At(string node, TimeSpan time)
     {
         var held = Of(node);
@@ -84,7 +89,7 @@ internal sealed class Holdings
             (low, high) = held[middle].From <= time ? (middle + 1, high) : (low, middle);
         }
 
-        return low == 0 ? null : held[low - 1];
+        return low == 0 || held[low - 1].To < time ? null : held[low - 1];
     }
 
     /// <summary>Finds the change that handling an event caused, if any.</summary>

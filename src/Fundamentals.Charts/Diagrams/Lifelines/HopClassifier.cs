@@ -122,7 +122,7 @@ internal sealed class HopClassifier(
     // Between nodes, all messages of a type are alike, and each word is a type of its own. A client's are alike only if
     // it keeps sending or getting the same one.
     private Kind KindOf(Flight flight) => IsBetweenNodes(flight)
-        ? new(null, null, flight.Message.Body as string ?? (object)flight.Message.Body.GetType())
+        ? new(null, null, Words.KindOf(flight.Message.Body))
         : new(flight.Message.From, flight.Message.To, flight.Message.Body);
 
     private bool IsBetweenNodes(Flight flight) =>

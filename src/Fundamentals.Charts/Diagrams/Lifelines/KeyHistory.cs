@@ -12,7 +12,7 @@ internal sealed class KeyHistory
     private readonly List<CopyChange> _changes;
     private readonly Trace _trace;
     private readonly StoreCalls _calls;
-    private readonly Dictionary<string, Type> _classes;
+    private readonly Dictionary<string, NodeClass> _classes;
     private readonly Dictionary<string, CopyChange> _held = new(StringComparer.Ordinal);
     private readonly Dictionary<string, List<Period>> _stale = new(StringComparer.Ordinal);
     private readonly Dictionary<string, Age> _ages = new(StringComparer.Ordinal);
@@ -116,7 +116,8 @@ internal sealed class KeyHistory
             return age.ReplacedBy != _classes[change.Node] || (Key is not null && isForward);
         var sent = CauseOf(delivery);
         var wasOvertaken = CopiesAt(sent.At, [message.From]) is [var then] && then.Value == change.Value;
-        var isResent = age.Holders.Contains(message.From) && CauseOf(sent).Kind is TraceKind.Timer;
+        var isResent = age.Holders.Contains(message.From)
+            && CauseOf(sent).Kind is TraceKind.Timer or TraceKind.Timeout;
         return isForward || sender.Value == change.Value || wasOvertaken || isResent;
     }
 
@@ -142,11 +143,11 @@ internal sealed class KeyHistory
         public HashSet<string> Holders { get; } = new(StringComparer.Ordinal);
 
         /// <summary>Gets the class of the node that replaced it first.</summary>
-        public Type? ReplacedBy { get; private set; }
+        public NodeClass? ReplacedBy { get; private set; }
 
         public bool IsReplaced => ReplacedBy is not null && !_isUnknown;
 
-        public void Replace(Type by) => ReplacedBy ??= by;
+        public void Replace(NodeClass by) => ReplacedBy ??= by;
 
         public void Forget() => _isUnknown = true;
     }

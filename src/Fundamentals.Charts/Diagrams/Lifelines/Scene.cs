@@ -104,8 +104,7 @@ internal sealed partial record Scene(
     /// <summary>Says whether a message reaches its end, by arriving or by being lost, during the scene.</summary>
     public bool Ends(Hop hop) => hop.Flight.End is not null && hop.Ended <= To;
 
-    public TraceEvent BeginOf(FaultSpan span) => Trace.Whole.Events.First(happened =>
-        happened.At == span.Begin && happened.Detail is FaultChange { Begins: true } change && change.Fault == span.Fault);
+    public TraceEvent BeginOf(FaultSpan span) => span.BeginIn(Trace.Whole);
 
     private IEnumerable<Holding> During(IEnumerable<Holding> all) =>
         all.TakeWhile(held => held.From <= To).Where(held => held.To > From && held.To > held.From);

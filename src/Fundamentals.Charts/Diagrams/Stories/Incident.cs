@@ -17,14 +17,23 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
 
     public Fault? Fault => (Event.Detail as FaultChange)?.Fault;
 
+    /// <summary>
+    /// Gets a value indicating whether it's an isolation that stopped nothing, because callers got through.
+    /// </summary>
+    public bool IsBypassed { get; private init; }
+
     /// <summary>Lists the faults up to a trace's end, except those that a story quotes or whose losses it quotes.</summary>
     public static List<Incident> Of(Trace trace, Narration? narration = null)
     {
         var (whole, end) = (trace.Whole, trace.Events is [.., var last] ? last.At : TimeSpan.Zero);
         var quoted = (narration?.Quoted ?? []).Where(id => id > 0).Select(id => whole.Events[(int)id - 1]).ToList();
-        var lasting = whole.Events.Where(happened => happened.Detail is FaultChange { Begins: true })
-            .Where(begin => Matters(begin, whole) && !quoted.Exists(happened => Shows(happened, begin, whole)))
-            .Select(begin => new Incident(begin, Describe(begin, whole)));
+        var lasting =
+            from begin in whole.Events
+            where begin.Detail is FaultChange { Begins: true }
+            where !quoted.Exists(happened => Shows(happened, begin, whole))
+            let matters = Matters(begin, whole)
+            where matters || ExemptCallers(begin, whole).Count > 0
+            select new Incident(begin, Describe(begin, whole)) { IsBypassed = !matters };
         var all = lasting.Concat(OfMessages(whole, quoted));
         return [.. all.Where(incident => incident.Event.At <= end).OrderBy(incident => incident.Event.Id)];
     }
@@ -39,9 +48,7 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
     {
         var fault = ((FaultChange)begin.Detail!).Fault;
         var end = EndOf(begin, whole);
-        var exempt = During(begin, whole).TakeWhile(_ => fault.Kind is FaultKind.Isolate)
-            .Where(happened => happened.Kind is TraceKind.Deliver && happened.Node == fault.Nodes[0])
-            .Select(happened => happened.Message!.From).Except(whole.Nodes).Except(whole.Homes.Keys).ToList();
+        var exempt = ExemptCallers(begin, whole);
         return Words.Sentence(fault).TrimEnd('.') + LengthOf(begin, whole) + KeepsMemory(begin, whole) switch
         {
             true => ", and restarts with its state intact, as if it were on disk.",
@@ -62,11 +69,28 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
     public static bool? KeepsMemory(TraceEvent begin, Trace whole) => EndOf(begin, whole) switch
     {
         { Detail: FaultChange { Fault: { Kind: FaultKind.Crash } crash } } end =>
-            crash.LoseMemory || whole.Forgetful.Contains(end.Node) ? false
+            LosesMemory(crash, whole) ? false
             : whole.States.LastOrDefault(change => change.Node == end.Node && change.At <= end.At) is { } held
                 && !(held.Cause == 0 && held.At == end.At) ? true : null,
         _ => null,
     };
+
+    /// <summary>
+    /// Says whether a crash wipes its node. How a service was added decides that, whatever the crash says.
+    /// </summary>
+    public static bool LosesMemory(Fault crash, Trace whole) =>
+        whole.IsService(crash.Nodes[0]) ? whole.Forgetful.Contains(crash.Nodes[0]) : crash.LoseMemory;
+
+    // An isolation doesn't cut off a client that has no home.
+    private static List<string> ExemptCallers(TraceEvent begin, Trace whole)
+    {
+        if (begin.Detail is not FaultChange { Fault: { Kind: FaultKind.Isolate, Nodes: [var node] } })
+            return [];
+        var callers = During(begin, whole)
+            .Where(happened => happened.Kind is TraceKind.Deliver && happened.Node == node)
+            .Select(delivery => delivery.Message!.From);
+        return [.. callers.Except(whole.Nodes).Except(whole.Homes.Keys)];
+    }
 
     private static TraceEvent EndOf(TraceEvent begin, Trace whole) => whole.After(During(begin, whole).LastOrDefault(begin));
 
@@ -110,7 +134,7 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
                 .Take(MaxOfAKind).Select(alike => Tell(alike.First(), same.Key!, alike.Count() - 1)));
 
         static bool IsCrash(TraceEvent happened) => happened.Detail is FaultChange { Fault.Kind: FaultKind.Crash };
-        static object TypeOf(Message message) => message.Body as string ?? (object)message.Body.GetType();
+        static object TypeOf(Message message) => Words.KindOf(message.Body);
     }
 
     private static Incident Tell(Flight flight, string fate, int more) => new(

@@ -1,0 +1,110 @@
+using Fundamentals.Faults;
+using Fundamentals.Simulator;
+
+namespace Fundamentals.Charts.Tests.Diagrams;
+
+/// <summary>Lifelines of services, which must say as much as those of state machines.</summary>
+public sealed class ServicePictureTests
+{
+    private readonly Simulation _sim = new(seed: 1);
+
+    [Fact]
+    public void Of_ReplicasWithDifferentStartups_StripesTheOldCopyAndMarksItsResponse()
+    {
+        AddLeft();
+        _sim.AddDurableService("right", StartRight);
+        _sim.AddUser("Bob", after: 1.Seconds, bob => bob.Call("right", "read"));
+        _sim.At(5.Milliseconds, () => _sim.Faults.Partition("left", "right"));
+
+        var picture = Draw();
+
+        Assert.Equal(2, picture.StripedCount);
+        Assert.Contains("right gives Bob “1 book”, which is out of date.", picture.Prose);
+    }
+
+    [Fact]
+    public void Of_AnEmptyCacheOfADurableService_HasNoStripes()
+    {
+        AddLeft();
+        _sim.AddService("right", StartRight);
+        _sim.Faults.Partition("left", "right");
+
+        Assert.Equal(0, Draw().StripedCount);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Of_ACrashThatWipesAValue_EndsItsBar(bool restarts)
+    {
+        AddLeft();
+        _sim.AddService("right", StartRight);
+        _sim.At(5.Milliseconds, () => _sim.Faults.Crash("right"));
+        if (restarts)
+            _sim.At(1.Seconds, () => _sim.Faults.Restart("right"));
+
+        var picture = Draw();
+
+        // If the bar went on, the second write would put it out of date.
+        Assert.Equal(0, picture.StripedCount);
+        Assert.DoesNotContain("holds “1 book”", picture.Prose);
+    }
+
+    [Fact]
+    public void Of_ADurableServiceInACrashThatLosesMemory_KeepsItsState()
+    {
+        AddLeft();
+        _sim.AddDurableService("right", StartRight);
+        new FaultSchedule([new(Fault.Crash("right", loseMemory: true), 1.Seconds, 100.Milliseconds)]).Install(_sim);
+
+        Assert.Contains("down, state kept", Draw().Prose);
+    }
+
+    [Theory]
+    [InlineData(0, true)]
+    [InlineData(100, false)]
+    public void Of_AnIsolation_NamesACallerOnlyIfItGetsThrough(int isolatedAtMs, bool isNamed)
+    {
+        _sim.AddService("payment", app => app.Map("pay", () => "paid"));
+        _sim.AddUser("shop", shop => shop.Call("payment", "pay"));
+        _sim.At(isolatedAtMs.Milliseconds, () => _sim.Faults.Isolate("payment"));
+
+        Assert.Equal(isNamed, Draw().Prose.Contains("but not from shop", StringComparison.Ordinal));
+    }
+
+    private static void StartRight(Simulator.Service db)
+    {
+        string? cart = null;
+        db.Map((Write write) => cart = write.Cart);
+        db.Map("read", () => cart);
+        db.Show(() => NodeState.Replica(cart));
+    }
+
+    private void AddLeft()
+    {
+        _sim.AddDurableService("left", db =>
+        {
+            string? cart = null;
+            db.Map((Write write) =>
+            {
+                cart = write.Cart;
+                db.Send("right", write);
+            });
+            db.Show(() => NodeState.Replica(cart));
+        });
+        _sim.AddUser("Ann", async ann =>
+        {
+            await ann.Call("left", new Write("1 book"));
+            await ann.Delay(8.Milliseconds);
+            await ann.Call("left", new Write("2 books"));
+        });
+    }
+
+    private SvgLayout Draw()
+    {
+        _sim.RunFor(2.Seconds);
+        return new(Lifelines.Of(_sim));
+    }
+
+    private sealed record Write(string Cart);
+}
