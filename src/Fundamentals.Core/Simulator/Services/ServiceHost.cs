@@ -38,8 +38,6 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     /// <summary>Gets its first exception of each type, apart from failed calls. They may be slips in the model.</summary>
     public List<Exception> Errors { get; } = [];
 
-    public Exception? Surprise => Errors.FirstOrDefault();
-
     public NodeState DescribeState() => ShownState.Of(App!);
 
     public void Start(INode node)

@@ -5,6 +5,7 @@ using Fundamentals.Simulator;
 namespace Fundamentals.Tests.Simulator.Services;
 
 /// <summary>A mistake in a model ends the search with advice, even if the model catches every exception.</summary>
+[System.Diagnostics.CodeAnalysis.SuppressMessage("Usage", "MA0147", Justification = "It's a mistake under test.")]
 public sealed class MistakeTests
 {
     private static readonly Dictionary<string, Func<Service, Task>> Mistakes = new()
@@ -108,7 +109,6 @@ public sealed class MistakeTests
     }
 
     [Fact]
-    [System.Diagnostics.CodeAnalysis.SuppressMessage("Usage", "MA0147", Justification = "It's the mistake under test.")]
     public void AddService_WithAnAsyncStartup_IsRefused() => Assert.Throws<ArgumentException>(
         () => new Simulation(seed: 1).AddService("api", StartAsync));
 
