@@ -6,7 +6,7 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>
 /// Chooses the sentences that explain a failure: the faults, the harm, and the steps that connect them.
 /// </summary>
-internal sealed class FailureFindings(FailedRun run, string harm)
+internal sealed class FailureFindings(FailedRun run, string harm, string? lateUser)
 {
     private const int MaxFaults = 4;
     private const int MaxLinks = 3;
@@ -24,6 +24,8 @@ internal sealed class FailureFindings(FailedRun run, string harm)
         var overwrite = FindOverwrite();
         var step = overwrite ?? run.HarmStep ?? (run.FailsAtEnd ? null : FindLastStep());
         var links = FindLinks(step, faults).OfType<Finding>().DistinctBy(link => link.Event.Id).Take(MaxLinks);
+        if (lateUser is not null && !links.Any())
+            links = new LateWrite(run, lateUser).Find();
         var all = faults.Concat(links).Concat(ExplainOverwrite(overwrite)).Concat(ExplainHarm(overwrite));
         return [.. all.GroupBy(finding => finding.Event.Id).OrderBy(same => same.Key).Select(Merge)];
     }

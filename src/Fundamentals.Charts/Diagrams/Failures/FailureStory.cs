@@ -24,7 +24,8 @@ internal static class FailureStory
         var run = new FailedRun(trace, failure, calm);
         var harm = Font.Clean(run.Violation?.What ?? trace.Failure ?? Gist(failure), MaxTitle).TrimEnd('.');
         var title = TitleOf(harm, trace);
-        var findings = new FailureFindings(run, title).Find();
+        var lateStart = faults.Faults.FirstOrDefault(each => each.Fault.Kind is FaultKind.LateStart);
+        var findings = new FailureFindings(run, title, lateUser: lateStart?.Fault.Nodes[0]).Find();
         var scene = new FailureScene(run, findings, Verdict(run, failure, faults)).Fit();
         return new Drawing(scene, Arrange(scene)).Draw(title);
     }
@@ -48,7 +49,7 @@ internal static class FailureStory
             1 => "with one fault",
             var several => $"with {several} faults",
         };
-        var timing = lateStarts is [] ? "" : $", when {string.Join(" and ", lateStarts)}";
+        var timing = lateStarts is [] ? "" : $", when {string.Join(" and ", lateStarts)} than the scenario says";
         if (run.Violation is not null)
             return $"Invariant broken {count}{timing}.";
         var isInTitle = run.Trace.Failure is null && failure.Length <= MaxTitle;

@@ -87,6 +87,39 @@ public sealed class FailureFindingsTests
         Assert.Single(picture.Texts, text => text.Value == "beat");
     }
 
+    [Fact]
+    public void Draw_AWriteBetweenAJobsTwoReads_NamesAllThree()
+    {
+        var picture = Draw(SkippedRow, AtStart(Fault.StartLate("Ann", 1050.Milliseconds)));
+
+        Assert.Contains("db answers sync's “count” with “0”.", picture.Prose);
+        Assert.Contains("After that answer, db handles Ann's “add”", picture.Prose);
+        Assert.Contains("Then db answers sync's “cursor” with “1”.", picture.Prose);
+
+        static void SkippedRow(Simulation sim)
+        {
+            var rows = 0;
+            var copied = 0;
+            var cursor = 0;
+            sim.AddDurableService("db", db =>
+            {
+                db.Map("add", () => ++rows);
+                db.Map("count", () => rows);
+                db.Map("cursor", () => rows);
+                db.Show(() => rows);
+            });
+            sim.AddService("sync", sync => sync.Every(1.Seconds, async () =>
+            {
+                copied += await sync.Call<int>("db", "count") - cursor;
+                await sync.Delay(100.Milliseconds);
+                cursor = await sync.Call<int>("db", "cursor");
+            }));
+            sim.AddUser("Ann", ann => ann.Call("db", "add"));
+            sim.Eventually("every row is copied", () => copied == rows);
+            sim.RunFor(5.Seconds);
+        }
+    }
+
     private static ScheduledFault AtStart(Fault fault) => new(fault, TimeSpan.Zero);
 
     private static SvgLayout Draw(Action<Simulation> design, params ScheduledFault[] faults)
