@@ -58,7 +58,7 @@ public sealed class CombinationTests
         Assert.Contains("a sample of single faults", $"{search}");
         Assert.Equal(
             [FaultKind.Crash, FaultKind.Pause, FaultKind.Duplicate, FaultKind.Loss, FaultKind.Delay],
-            kinds.Take(2000).Distinct().Order());
+            kinds.Take(1500).Distinct().Order());
     }
 
     [Theory]

@@ -12,7 +12,7 @@ internal sealed class SingleFaults(AimedSearch search) : Phase(search)
 
     public override string Name => "single faults";
 
-    protected override int Budget => 2000;
+    protected override int Budget => 1500;
 
     protected override IEnumerable<Trial> Trials()
     {
