@@ -256,8 +256,7 @@ internal static class Callouts
 
     // The sentence uses the arrow's own words, without the fields if they follow the name of a type.
     private static string Type(Hop hop) =>
-        Words.Text((hop.Message.Body as INamedBody)?.Name ?? BodyType.NameOf(hop.Message.Body)) is var type
-        && hop.Label.StartsWith(type, StringComparison.Ordinal)
+        Words.Text(BodyType.NameOf(hop.Message.Body)) is var type && hop.Label.StartsWith(type, StringComparison.Ordinal)
             ? type
             : $"“{hop.Label}”";
 }
