@@ -1,6 +1,5 @@
 using Fundamentals.Faults;
 using Fundamentals.Networking;
-using Fundamentals.Simulator;
 using Fundamentals.Tracing;
 
 namespace Fundamentals.Charts.Diagrams;
