@@ -31,18 +31,21 @@ public sealed class WeakModelsTests(ITestOutputHelper output)
     [InlineData(SessionGuarantee.WritesFollowReads)]
     public void CheckSession_SmallHistories_AgreesWithBruteForce(SessionGuarantee guarantee)
     {
-        var counts = new System.Collections.Concurrent.ConcurrentDictionary<Type, int>();
-        Any.Sample(
-            history =>
-            {
-                var verdict = SessionGuarantees.Check(history, guarantee);
-                Assert.Equal(new SessionBruteForce(history).Judge(guarantee), verdict.GetType());
-                if (verdict is Violated violated)
-                    Assert.NotEmpty(violated.Evidence);
-                counts.AddOrUpdate(verdict.GetType(), 1, (_, count) => count + 1);
-            },
-            iter: Histories,
-            print: history => HistoryText.Write(history));
+        var counts = new Dictionary<Type, int>();
+        // Seeded, because an unseeded sample of this size sometimes has no undecided history.
+        var random = new PCG(stream: 1, seed: 1);
+        for (var i = 0; i < Histories; i++)
+        {
+            var history = Any.Generate(random, null, out _);
+            var verdict = SessionGuarantees.Check(history, guarantee);
+            var expected = new SessionBruteForce(history).Judge(guarantee);
+            if (verdict.GetType() != expected)
+                Assert.Fail($"Expected {expected.Name}, but got {verdict}, for:\n{HistoryText.Write(history)}");
+            if (verdict is Violated violated)
+                Assert.NotEmpty(violated.Evidence);
+            counts[expected] = counts.GetValueOrDefault(expected) + 1;
+        }
+
         output.WriteLine(string.Join(", ", counts.Select(count => $"{count.Key.Name} {count.Value}")));
         Assert.True(counts.ContainsKey(typeof(Undecided)) || guarantee is SessionGuarantee.MonotonicWrites or SessionGuarantee.WritesFollowReads);
         Assert.All([typeof(Satisfied), typeof(Violated)], type => Assert.InRange(counts[type], Histories / 100, Histories * 99 / 100));
