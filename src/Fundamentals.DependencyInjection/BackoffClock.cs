@@ -28,8 +28,8 @@ internal sealed class BackoffClock(Service app) : TimeProvider
     public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period)
     {
         // Task.Delay rounds down to whole milliseconds.
-        var isBackoff = _retryToken.CanBeCanceled && (long)_retryDelay.TotalMilliseconds == (long)dueTime.TotalMilliseconds;
-        if (isBackoff)
+        var isBackoff = (long)_retryDelay.TotalMilliseconds == (long)dueTime.TotalMilliseconds;
+        if (isBackoff && _retryToken.CanBeCanceled)
         {
             // A token calls its newest callback first, so this has to register after Task.Delay has.
             var token = _retryToken;

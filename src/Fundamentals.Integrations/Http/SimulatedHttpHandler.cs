@@ -29,7 +29,10 @@ public sealed partial class SimulatedHttpHandler : HttpMessageHandler
 
     /// <summary>Makes a handler.</summary>
     /// <param name="caller">The user or service that sends the requests.</param>
-    /// <param name="timeout">How long a request may take, in virtual time; positive or infinite. By default <see cref="SimulationOptions.CallTimeout"/>.</param>
+    /// <param name="timeout">
+    /// How long a request may take, in virtual time; positive or infinite.
+    /// By default <see cref="SimulationOptions.CallTimeout"/>.
+    /// </param>
     public SimulatedHttpHandler(Caller caller, TimeSpan? timeout = null)
     {
         ArgumentNullException.ThrowIfNull(caller);
@@ -70,7 +73,9 @@ public sealed partial class SimulatedHttpHandler : HttpMessageHandler
         }
         catch (TimeoutException late)
         {
-            throw new TaskCanceledException($"{host} did not answer {call} of {_caller.Name} within {_timeout.TotalMilliseconds} ms of virtual time.", late, CancellationToken.None);
+            var limit = $"{_timeout.TotalMilliseconds} ms of virtual time";
+            var message = $"{host} did not answer {call} of {_caller.Name} within {limit}.";
+            throw new TaskCanceledException(message, late, CancellationToken.None);
         }
     }
 
@@ -121,7 +126,9 @@ public sealed partial class SimulatedHttpHandler : HttpMessageHandler
                 $"{host} answered with {answer.GetType().Name}, which is not HTTP. Respond with an HttpReply."));
         }
 
-        var response = new HttpResponseMessage((HttpStatusCode)reply.Status) { RequestMessage = request, Content = new ByteArrayContent([.. reply.Payload.Bytes]) };
+        var status = (HttpStatusCode)reply.Status;
+        var content = new ByteArrayContent([.. reply.Payload.Bytes]);
+        var response = new HttpResponseMessage(status) { RequestMessage = request, Content = content };
         foreach (var (name, value) in reply.Payload.Headers)
         {
             if (!response.Headers.TryAddWithoutValidation(name, value))

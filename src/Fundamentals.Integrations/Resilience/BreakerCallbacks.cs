@@ -32,8 +32,10 @@ internal sealed class BreakerCallbacks<T>(
 
     private static void RequireDone(ValueTask callback, string name)
     {
+        const string Advice = "In a simulation it is called while the breaker changes its state, "
+            + "and must end at once: note what happened there, and wait after ExecuteAsync.";
         if (!callback.IsCompleted)
-            throw new NotSupportedException($"The circuit breaker's {name} awaited something. In a simulation it is called while the breaker changes its state, and must end at once: note what happened there, and wait after ExecuteAsync.");
+            throw new NotSupportedException($"The circuit breaker's {name} awaited something. {Advice}");
         callback.GetAwaiter().GetResult();
     }
 }

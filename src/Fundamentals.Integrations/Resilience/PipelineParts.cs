@@ -18,6 +18,8 @@ internal sealed class PipelineParts<T>(Caller caller, string name)
 
     public Caller Caller => caller;
 
+    private RandomStream Jitter => caller.Simulation.Random($"jitter {caller.Name} {name}");
+
     public TBuilder Prepare<TBuilder>(TBuilder builder, TimeProvider? clock = null, TelemetryListener? callbacks = null)
         where TBuilder : ResiliencePipelineBuilderBase
     {
@@ -49,7 +51,7 @@ internal sealed class PipelineParts<T>(Caller caller, string name)
             DelayGenerator = options.DelayGenerator,
             OnRetry = options.OnRetry,
             ShouldHandle = args => IsOfTheSimulation(args.Outcome) ? ValueTask.FromResult(false) : shouldHandle(args),
-            Randomizer = options.Randomizer == PollysRandomizer ? caller.Simulation.Random($"jitter {caller.Name} {name}").NextDouble : options.Randomizer,
+            Randomizer = options.Randomizer == PollysRandomizer ? Jitter.NextDouble : options.Randomizer,
         };
     }
 

@@ -8,7 +8,8 @@ internal static class Spacing
 
     public static Layout Choose(Scene scene, TimeAxis axis)
     {
-        var (callouts, extra) = (scene.Told ?? Callouts.Of(scene), new double[scene.Lines.Count]);
+        var callouts = scene.Told ?? Callouts.Of(scene);
+        var extra = new double[scene.Lines.Count];
         var best = new Layout(scene, callouts, new Rows(scene, axis, extra));
         var (latest, crowded) = (best, new List<object>());
         for (var retry = 0; retry < MaxRetries && latest.Misfits.Count > 0 && scene.Lines.Count > 1; retry++)

@@ -72,5 +72,6 @@ internal sealed class Diagnosis(Simulation simulation)
     private static string AllOf(Client client) => string.Join(" and ", client.Waits.Select(wait => wait.What));
 
     /// <summary>Locates a client in its script by its last simulated call or delay.</summary>
-    private static string After(Client client) => client.LastWait is { } last ? $"after waiting for {last.What}" : "before its first simulated call or delay";
+    private static string After(Client client) =>
+        client.LastWait is { } last ? $"after waiting for {last.What}" : "before its first simulated call or delay";
 }

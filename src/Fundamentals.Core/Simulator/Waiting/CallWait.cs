@@ -65,7 +65,7 @@ internal sealed class TypedCall<T>(Caller caller) : CallWait(caller)
         if (Body is null)
             Fail(Responses.TimeoutOf(Caller, Request, Limit));
         else if (Body is Refusal refusal && (Body is not T || Responses.IsAlwaysError(refusal, Caller, Request)))
-            Fail(new UnavailableException($"{Request.To} failed: {refusal.Reason}") { HadNoEffect = refusal.HadNoEffect });
+            Fail(Responses.ErrorOf(Request, refusal));
         else if (Body == Responses.Nothing && default(T) is null)
             _done.SetResult(default!);
         else if (Body is T response)

@@ -22,6 +22,9 @@ internal static class Responses
         : $"{request.To} did not answer {request.From}'s {request.Body} within {limit.TotalMilliseconds} ms. "
             + "The outcome is unknown: the request may or may not have been processed.");
 
+    public static UnavailableException ErrorOf(Message request, Refusal refusal) =>
+        new($"{request.To} failed: {refusal.Reason}") { HadNoEffect = refusal.HadNoEffect };
+
     public static InvalidCastException WrongType(Message request, object body, Type expected) => new(
         $"{request.To} answered {request.From}'s {request.Body} with {body} of type {body.GetType().Name}; "
         + $"{expected.Name} was expected.");
