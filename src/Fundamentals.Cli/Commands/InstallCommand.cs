@@ -29,6 +29,8 @@ internal static class InstallCommand
 
     private static async Task<int> InstallAsync(string folder, string name, bool force, string removal, CancellationToken cancellationToken)
     {
+        // After Ctrl-C, System.CommandLine waits for the cleanup only if it already has this method's task.
+        await Task.Yield();
         var installed = await new KernelInstaller(Publisher()).InstallAsync(folder, name, force, cancellationToken);
         Explain(installed, name, removal);
         return ExitCodes.Success;
