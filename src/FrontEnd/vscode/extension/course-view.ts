@@ -1,14 +1,15 @@
 // The Course view: the chapters, tickets, challenges and labs, with the learner's progress.
 import { existsSync } from "node:fs";
-import { basename } from "node:path";
+import { dirname, join } from "node:path";
 import * as vscode from "vscode";
 import type { Entry } from "../contract";
-import { onDidRead, openAt, resume } from "./opening";
+import { keptVersionsOf } from "./kept-versions";
+import { findGoingDeeper, onDidRead, openAt, resume } from "./opening";
 import { progressOf, watchProgress } from "./progress";
 import { Reading } from "./reading";
 import type { Sessions } from "./sessions";
 import { testTicket, ticketAt } from "./terminal";
-import { keptVersionsOf, openExercise } from "./upgrading";
+import { openExercise } from "./upgrading";
 import { courseOf, fileOf, findWorkspace } from "./workspace";
 
 /** VS Code remembers by its ID whether a row is expanded. */
@@ -17,7 +18,11 @@ type Row = { id: string; entry: Entry } | { item: vscode.TreeItem };
 export function addCourseView(context: vscode.ExtensionContext, sessions: Sessions): vscode.Disposable {
   const changed = new vscode.EventEmitter<void>();
   const { outline, route } = courseOf(context);
-  const reading = new Reading(context.workspaceState, route);
+  const reading = new Reading(context.workspaceState, {
+    entries: route,
+    fullPathOf: (entry) => fileOf(entry.path!).fsPath,
+    isTicked: (entry) => progressOf(entry).isTicked,
+  });
   const goBack = (): Promise<void> => {
     const { bookmark } = reading;
     return bookmark && existsSync(bookmark.path)
@@ -56,8 +61,13 @@ export function addCourseView(context: vscode.ExtensionContext, sessions: Sessio
       const chapter = reading.next;
       return chapter ? open(chapter) : goBack();
     }),
-    onDidRead((editor) => {
-      const hasChanged = reading.follow(editor);
+    onDidRead(({ notebook, visibleRanges }) => {
+      const hasChanged = reading.follow({
+        path: notebook.uri.fsPath,
+        ranges: visibleRanges.filter((range) => !range.isEmpty),
+        cellCount: notebook.cellCount,
+        deeper: findGoingDeeper(notebook),
+      });
       if (hasChanged) changed.fire();
     }),
     vscode.workspace.onDidDeleteFiles(() => changed.fire()),
@@ -88,10 +98,12 @@ function shortcuts({ bookmark, next }: Reading): Row[] {
   return next ? [onward, commandRow("Go back", bookmark?.title, "history", "fundamentals.goBack")] : [onward];
 }
 
-function keptVersionRows(chapter: Entry): Row[] {
-  const paths = chapter.path === null ? [] : keptVersionsOf(chapter.path);
-  return paths.map((path) =>
-    commandRow("Your earlier version", basename(path), "history", "fundamentals.open", { path, heading: null }));
+function keptVersionRows({ path }: Entry): Row[] {
+  if (!path?.endsWith(".ipynb")) return [];
+  return keptVersionsOf(fileOf(path).fsPath).map((name) => {
+    const version = { path: join(dirname(path), name), heading: null };
+    return commandRow("Your earlier version", name, "history", "fundamentals.open", version);
+  });
 }
 
 function groupItem({ title }: Entry, isExpanded: boolean): vscode.TreeItem {

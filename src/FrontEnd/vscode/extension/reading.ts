@@ -1,10 +1,7 @@
 // Follows the reader through the chapters, to know where Continue leads.
-import type { Memento, NotebookEditor } from "vscode";
+import type { Memento } from "vscode";
 import { nextPage } from "../../saved-work/data/next-page";
 import type { Entry } from "../contract";
-import { findGoingDeeper } from "./opening";
-import { progressOf } from "./progress";
-import { fileOf } from "./workspace";
 
 export interface Bookmark {
   /** The notebook's full path. In earlier releases, it could be any notebook. */
@@ -15,11 +12,27 @@ export interface Bookmark {
   isPastCore?: boolean;
 }
 
+/** The chapters and challenges in the reader's workspace. */
+export interface Route {
+  entries: Entry[];
+  fullPathOf: (entry: Entry) => string;
+  isTicked: (entry: Entry) => boolean;
+}
+
+/** What an editor shows of a notebook. The numbers count cells from 0, and a range excludes its end. */
+export interface View {
+  path: string;
+  ranges: { start: number; end: number }[];
+  cellCount: number;
+  /** The cell with the heading "Going deeper". */
+  deeper: number | undefined;
+}
+
 const isChallenge = ({ path }: Entry): boolean => path!.startsWith("challenges/");
 const halfReadKey = (chapter: Entry): string => `half-read ${chapter.path}`;
 
 export class Reading {
-  constructor(private readonly state: Memento, private readonly route: Entry[]) {
+  constructor(private readonly state: Memento, private readonly route: Route) {
     // An earlier release may have ticked the chapter that the reader is still in.
     const { current, bookmark } = this;
     const isFromEarlierRelease = bookmark?.isPastCore === undefined;
@@ -40,9 +53,9 @@ export class Reading {
     const { current, bookmark } = this;
     if (!current) return undefined;
     // A challenge has no core path, and ends with its last stage.
-    const movesOn = isChallenge(current) ? progressOf(current).isTicked : bookmark?.isPastCore;
-    const isFinished = (entry: Entry): boolean => progressOf(entry).isTicked && !this.isHalfRead(entry);
-    return movesOn ? nextPage(this.route, current, isFinished) : undefined;
+    const movesOn = isChallenge(current) ? this.route.isTicked(current) : bookmark?.isPastCore;
+    const isFinished = (entry: Entry): boolean => this.route.isTicked(entry) && !this.isHalfRead(entry);
+    return movesOn ? nextPage(this.route.entries, current, isFinished) : undefined;
   }
 
   /** Says whether the reader has started a chapter, and never reached the end of its core path. */
@@ -51,19 +64,16 @@ export class Reading {
   }
 
   /** Moves the bookmark to what an editor shows, if that's on the route. Returns whether Continue may have changed. */
-  follow({ notebook, visibleRanges }: NotebookEditor): boolean {
-    const path = notebook.uri.fsPath;
+  follow({ path, ranges, cellCount, deeper }: View): boolean {
     const chapter = this.#entryAt(path);
-    const ranges = visibleRanges.filter((range) => !range.isEmpty);
     if (!chapter || !ranges[0]) return false;
 
     const previous = this.bookmark?.path === path ? this.bookmark : undefined;
     const cell = ranges[0].start;
-    const deeper = findGoingDeeper(notebook);
     let isPastCore = false;
     if (deeper !== undefined) {
       const showsEnd = ranges.some(({ start, end }) => start <= deeper && deeper < end);
-      const showsLastCell = ranges.some(({ end }) => end === notebook.cellCount);
+      const showsLastCell = ranges.some(({ end }) => end === cellCount);
       this.#noteVisit(chapter, showsEnd || showsLastCell);
       // A link can lead into an optional section from anywhere, so being there isn't enough.
       isPastCore = showsEnd || (cell > deeper && !this.isHalfRead(chapter));
@@ -78,11 +88,11 @@ export class Reading {
       void this.state.update(key, false);
     } else if (this.state.get(key) === undefined) {
       // A chapter that is ticked at the first visit was read in an earlier release, or in another editor.
-      void this.state.update(key, !progressOf(chapter).isTicked);
+      void this.state.update(key, !this.route.isTicked(chapter));
     }
   }
 
   #entryAt(path: string | undefined): Entry | undefined {
-    return this.route.find((entry) => fileOf(entry.path!).fsPath === path);
+    return this.route.entries.find((entry) => this.route.fullPathOf(entry) === path);
   }
 }

@@ -1,9 +1,9 @@
 // An upgrade keeps a chapter that the reader has worked in, so it can lack an exercise that the Course view lists.
-import { existsSync } from "node:fs";
 import { basename } from "node:path";
 import * as vscode from "vscode";
 import type { Entry } from "../contract";
 import { codeCells, textOf } from "./cells";
+import { pathToKeep } from "./kept-versions";
 import { findHeading, openAt } from "./opening";
 import { replaceNotebook } from "./restoring";
 import type { Sessions } from "./sessions";
@@ -18,13 +18,13 @@ export async function openExercise(
   const cell = findExercise(await vscode.workspace.openNotebookDocument(uri), exercise);
   if (cell !== undefined) return openAt(uri, cell);
 
-  const kept = keptName(path, keptVersionsOf(path).length + 1);
+  const kept = pathToKeep(uri.fsPath);
   const message = `Your version of this chapter doesn't have the exercise “${exercise.title}”.`;
   const detail = `If you switch to the new version, yours is kept as ${basename(kept)}, with your code and answers. `
     + "The Course view lists it under the chapter, and solved exercises stay solved.";
   const choice = await vscode.window.showInformationMessage(message, { modal: true, detail }, "Use the New Version");
   if (!choice) return;
-  await replaceNotebook(uri, context.asAbsolutePath(`originals/${path}`), fileOf(kept).fsPath, sessions);
+  await replaceNotebook(uri, context.asAbsolutePath(`originals/${path}`), kept, sessions);
   const { notebook } = await vscode.window.showNotebookDocument(await vscode.workspace.openNotebookDocument(uri));
   await openAt(uri, await waitForExercise(notebook, exercise));
 }
@@ -41,21 +41,6 @@ function waitForExercise(notebook: vscode.NotebookDocument, exercise: Entry): Pr
     const listener = vscode.workspace.onDidChangeNotebookDocument(look);
     look();
   });
-}
-
-/** Lists the reader's earlier versions of a notebook, as paths within the workspace. */
-export function keptVersionsOf(path: string): string[] {
-  const kept: string[] = [];
-  for (let number = 1; existsSync(fileOf(keptName(path, number)).fsPath); number++) {
-    kept.push(keptName(path, number));
-  }
-  return kept;
-}
-
-/** A version stays beside its chapter, where its links and its import of setup.csx still work. */
-function keptName(path: string, number: number): string {
-  const stem = path.replace(/\.ipynb$/, "");
-  return number === 1 ? `${stem}-mine.ipynb` : `${stem}-mine-${number}.ipynb`;
 }
 
 function findExercise(notebook: vscode.NotebookDocument, { heading, check }: Entry): number | undefined {

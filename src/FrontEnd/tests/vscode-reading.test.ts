@@ -1,0 +1,72 @@
+import assert from "node:assert/strict";
+import { test } from "node:test";
+import type { Memento } from "vscode";
+import type { Entry } from "../vscode/contract";
+import { Reading, type View } from "../vscode/extension/reading";
+
+const [START, MIDDLE, DEEPER, OPTIONAL, CELL_COUNT] = [0, 20, 40, 50, 60];
+
+const entryAt = (path: string): Entry =>
+  ({ title: path, path, heading: null, exercise: null, check: null, isOptional: false, children: [] });
+const [first, second, third] = [entryAt("00.ipynb"), entryAt("01.ipynb"), entryAt("02.ipynb")];
+const fullPathOf = (entry: Entry): string => `/my-course/${entry.path}`;
+
+const viewOf = (entry: Entry, cell: number): View =>
+  ({ path: fullPathOf(entry), ranges: [{ start: cell, end: cell + 3 }], cellCount: CELL_COUNT, deeper: DEEPER });
+
+function startEditor(ticked: Entry[], saved = new Map<string, unknown>()): Reading {
+  const state = {
+    keys: () => [...saved.keys()],
+    get: (key: string, fallback?: unknown) => saved.get(key) ?? fallback,
+    update: (key: string, value: unknown) => Promise.resolve(void saved.set(key, value)),
+  } as Memento;
+  return new Reading(state, { entries: [first, second, third], fullPathOf, isTicked: (each) => ticked.includes(each) });
+}
+
+test("Continue stays in a chapter that was ticked early, also after a restart, until its core path ends", () => {
+  const saved = new Map<string, unknown>();
+  startEditor([], saved).follow(viewOf(first, START));
+  const reading = startEditor([first], saved);
+
+  reading.follow(viewOf(first, MIDDLE));
+  assert.deepEqual([reading.next, reading.bookmark?.cell, reading.isHalfRead(first)], [undefined, MIDDLE, true]);
+
+  reading.follow(viewOf(first, DEEPER));
+  assert.deepEqual([reading.next, reading.isHalfRead(first)], [second, false]);
+});
+
+test("a link into an optional section doesn't finish the chapter", () => {
+  const reading = startEditor([]);
+
+  reading.follow(viewOf(first, OPTIONAL));
+
+  assert.deepEqual([reading.current, reading.next], [first, undefined]);
+});
+
+test("a notebook that isn't on the route leaves the bookmark alone", () => {
+  const reading = startEditor([]);
+  reading.follow(viewOf(second, MIDDLE));
+
+  reading.follow(viewOf(entryAt("mine.ipynb"), START));
+
+  assert.deepEqual([reading.current, reading.bookmark?.cell], [second, MIDDLE]);
+});
+
+test("Continue skips a chapter that was ticked before its first visit", () => {
+  const reading = startEditor([second]);
+  reading.follow(viewOf(second, START));
+
+  reading.follow(viewOf(first, DEEPER));
+
+  assert.equal(reading.next, third);
+});
+
+test("the chapter with release 88bc5118's bookmark isn't skipped, although that release ticked it", () => {
+  const bookmark = { path: fullPathOf(second), title: "01 · The eight fallacies", cell: MIDDLE };
+
+  const reading = startEditor([first, second], new Map([["bookmark", bookmark]]));
+  assert.deepEqual([reading.next, reading.bookmark], [undefined, bookmark]);
+
+  reading.follow(viewOf(first, DEEPER));
+  assert.equal(reading.next, second);
+});

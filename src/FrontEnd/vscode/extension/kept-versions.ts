@@ -1,0 +1,25 @@
+// The reader's earlier versions of a chapter. They stay beside it, where their links and setup.csx still work.
+import { existsSync, readdirSync } from "node:fs";
+import { basename, dirname } from "node:path";
+
+const KEPT_NAME = /^(.*)-mine(?:-\d+)?\.ipynb$/;
+
+/** Lists the file names of a notebook's earlier versions, given its full path. */
+export function keptVersionsOf(notebook: string): string[] {
+  const folder = dirname(notebook);
+  if (!existsSync(folder)) return [];
+  const stem = basename(notebook, ".ipynb");
+  const names = readdirSync(folder).filter((name) => KEPT_NAME.exec(name)?.[1] === stem);
+  // A longer name has a higher number.
+  return names.toSorted((a, b) => a.length - b.length || a.localeCompare(b));
+}
+
+/** Chooses an unused full path for another version of a notebook. */
+export function pathToKeep(notebook: string): string {
+  const stem = notebook.replace(/\.ipynb$/, "");
+  let path = `${stem}-mine.ipynb`;
+  for (let number = 2; existsSync(path); number++) {
+    path = `${stem}-mine-${number}.ipynb`;
+  }
+  return path;
+}
