@@ -7,12 +7,16 @@ namespace Chapters.Tests.Compatibility;
 [Trait("Runs", "InFull")]
 public sealed class ReleasedSetupTests(Releases releases)
 {
+    private const string Chapter = "02-cap.ipynb";
+
     /// <summary>Gets one release for each setup.csx that differs from the current one, with each kernel.</summary>
+    /// <remarks>.NET Interactive is slow and no longer changes, so it runs the chapter only on its day.</remarks>
     public static TheoryData<string, bool> Setups =>
     [
         .. from commit in Releases.WithBook.DistinctBy(SetupOf)
            where SetupOf(commit) != WithoutComments(File.ReadAllText(Book.PathOf("setup.csx")))
            from isDotNetInteractive in (bool[])[false, true]
+           where !isDotNetInteractive || Rotation.Includes(Chapter)
            select (commit, isDotNetInteractive),
     ];
 
@@ -31,7 +35,7 @@ public sealed class ReleasedSetupTests(Releases releases)
             Path.Combine(Book.Root, ".config", "dotnet-tools.json"), Path.Combine(folder, "dotnet-tools.json"),
             overwrite: true);
 
-        var executed = await kernel.ExecuteAsync(Path.Combine(folder, "02-cap.ipynb"), folder);
+        var executed = await kernel.ExecuteAsync(Path.Combine(folder, Chapter), folder);
 
         Assert.NotEmpty(executed.Cells.SelectMany(cell => cell.Charts()));
     }

@@ -14,10 +14,14 @@ public sealed class WorkspaceFeatureTests
 
     private static readonly LocatorWaitForOptions Attached = new() { State = WaitForSelectorState.Attached };
 
+    /// <summary>Gets the releases to try today, with the verdict on the first guess in their saved answers.</summary>
+    /// <remarks>The front end's tests open every release's answers in each run.</remarks>
+    public static TheoryData<string, string> ReleasedVerdicts => Rotation.Includes(FirstChapter)
+        ? [("ebbf8e6a", "Correct."), ("909d16e1", "Not quite."), ("88bc5118", "Not quite.")]
+        : [("88bc5118", "Not quite.")];
+
     [Theory]
-    [InlineData("ebbf8e6a", "Correct.")]
-    [InlineData("909d16e1", "Not quite.")]
-    [InlineData("88bc5118", "Not quite.")]
+    [MemberData(nameof(ReleasedVerdicts))]
     public async Task ReleasedChapter_ThroughRestoringUndoingAndRenaming_KeepsTheReadersWork(string commit, string verdict)
     {
         await using var server = new CodeServer();
@@ -122,52 +126,59 @@ public sealed class WorkspaceFeatureTests
     }
 
     [Fact]
-    public async Task OwnNotebooks_RunIfNewAndNameTheSetupIfBlank()
+    public async Task OwnNotebooksAndTickets_NeedNoSetup()
     {
         await using var server = new CodeServer();
         await server.InstallAsync();
         var window = await server.OpenAsync(FirstChapter);
         await window.TrustAsync();
 
+        await FollowTheLinksToATicketAsync(window);
+        await RunANewNotebookAsync(window);
+        await RunAndSaveABlankNotebookAsync(window, server);
+        await RunATicketsTestsAsync(window, server);
+    }
+
+    private static async Task FollowTheLinksToATicketAsync(EditorWindow window)
+    {
+        var routeLink = window.Text.GetByRole(AriaRole.Link, new() { Name = "fix the shop" }).First;
+        await (await window.ScrollToAsync(routeLink)).ClickAsync();
+        await window.Text.GetByRole(AriaRole.Link, new() { Name = "charged twice" }).First.ClickAsync();
+        await window.Text.Locator("details:not([open])", new() { HasText = "Idempotency-Key" }).First.WaitForAsync();
+    }
+
+    private static async Task RunANewNotebookAsync(EditorWindow window)
+    {
+        await window.CommandAsync("View: Close All Editors");
         await window.CommandAsync("Course: New Notebook");
         await window.Line("record Order").ClickAsync();
         await window.WaitForKernelAsync();
         await window.Page.Keyboard.PressAsync("Control+Enter");
         await window.Text.Locator("img[alt*='placed twice']").WaitForAsync(Attached);
-
-        await window.CommandAsync("View: Close All Editors");
-        await window.CommandAsync("New Jupyter Notebook");
-        await window.Page.Locator(".cell-status-item", new() { HasText = "Python" }).WaitForAsync();
-        await window.RunInsteadAsync(window.Page.Locator(".notebookOverlay .view-line").Last, "new Simulation(1)");
-        await window.Text.GetByText("#!import \"setup.csx\"").WaitForAsync();
     }
 
-    [Fact]
-    public async Task NewNotebookAndTicket_NeedNoSetup()
+    private static async Task RunAndSaveABlankNotebookAsync(EditorWindow window, CodeServer server)
     {
-        await using var server = new CodeServer();
-        await server.InstallAsync();
-        var window = await server.OpenAsync(FirstChapter);
-        var (page, keys) = (window.Page, window.Page.Keyboard);
-        await window.TrustAsync();
-
-        var routeLink = window.Text.GetByRole(AriaRole.Link, new() { Name = "fix the shop" }).First;
-        await (await window.ScrollToAsync(routeLink)).ClickAsync();
-        await window.Text.GetByRole(AriaRole.Link, new() { Name = "charged twice" }).First.ClickAsync();
-        await window.Text.Locator("details:not([open])", new() { HasText = "Idempotency-Key" }).First.WaitForAsync();
-
+        const string name = "Untitled-1.ipynb";
+        var page = window.Page;
         await window.CommandAsync("View: Close All Editors");
         await window.CommandAsync("New Jupyter Notebook");
         await page.Locator(".cell-status-item", new() { HasText = "Python" }).WaitForAsync();
-        await window.RunInsteadAsync(page.Locator(".notebookOverlay .view-line").Last, "6 * 7");
+        await window.RunInsteadAsync(page.Locator(".notebookOverlay .view-line").Last, "new Simulation(1)");
+        await window.Text.GetByText("#!import \"setup.csx\"").WaitForAsync();
+        await window.RunInsteadAsync(window.Line("new Simulation"), "6 * 7");
         await window.Text.GetByText("42").WaitForAsync();
-        await keys.PressAsync("Control+s");
+
+        await page.Keyboard.PressAsync("Control+s");
         await window.Button("OK").And(page.Locator(".quick-input-widget *")).ClickAsync();
-        await window.UntilAsync(() => File.Exists(Path.Combine(server.Workspace, "Untitled-1.ipynb")));
-        var saved = await window.SavedAsync("Untitled-1.ipynb", notebook => notebook.Cells is [{ Outputs: [ResultOutput] }]);
+        await window.UntilAsync(() => File.Exists(Path.Combine(server.Workspace, name)));
+        var saved = await window.SavedAsync(name, notebook => notebook.Cells is [{ Outputs: [ResultOutput] }]);
         Assert.Equal("fundamentals-csharp", (string?)saved.Metadata["kernelspec"]!["name"]);
         saved.RequireCSharp();
+    }
 
+    private static async Task RunATicketsTestsAsync(EditorWindow window, CodeServer server)
+    {
         await window.CommandAsync("Focus on Course View");
         await window.Row("Part 1").ClickAsync();
         await window.Row("Part 2").ClickAsync();

@@ -47,8 +47,11 @@ public sealed class ReadmeCommandTests(OldestSdkClone clone) : IClassFixture<Old
     [Fact]
     public async Task Test_Passes()
     {
-        using var tests = await clone.StartAsync("dotnet test -c Release");
+        // Either way, this SDK builds and starts every test project. Exit code 8 means that one has no such test.
+        string[] sample = ["--filter-class", "*.PublicApiTests", "--ignore-exit-code", "8"];
+        var options = Sweep.IsDue(nameof(Test_Passes)) ? [] : sample;
+        using var tests = await clone.StartAsync("dotnet test -c Release", options);
 
-        await OldestSdkClone.SucceedAsync(tests);
+        Assert.Matches("succeeded: [1-9]", await OldestSdkClone.SucceedAsync(tests));
     }
 }

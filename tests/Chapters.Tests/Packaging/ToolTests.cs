@@ -47,8 +47,10 @@ public sealed class ToolTests(InstalledTool tool) : IDisposable
     {
         await tool.RunAsync(_folder.Path, "init", "my course");
         var (shop, port) = (_folder["my course/shop"], Ports.Free());
+        // Shop.Tests runs every ticket on both databases.
+        string[] testOneTicket = ["test", "--filter-class", "*HappyPath", "*Ticket01"];
 
-        using (var tests = new ProgramRun("dotnet", ["test", "--filter-class", "*HappyPath", "*Ticket01"], shop))
+        using (var tests = new ProgramRun("dotnet", testOneTicket, shop))
         {
             var (exitCode, output, _) = await tests.EndAsync();
             Assert.True(exitCode == 2 && output.Contains("charged 2 times") && output.Contains("failed: 2"), output);
@@ -65,7 +67,7 @@ public sealed class ToolTests(InstalledTool tool) : IDisposable
         foreach (var file in Directory.GetFiles(repairs, "*", SearchOption.AllDirectories))
             File.Copy(file, Path.Combine(shop, "Shop", Path.GetRelativePath(repairs, file)), overwrite: true);
         await tool.RunAsync(_folder["my course"], "init");
-        await tool.SucceedAsync("dotnet", shop, "test", "-e", "Database=Postgres", "--fail-skips", "on");
+        await tool.SucceedAsync("dotnet", shop, [.. testOneTicket, "-e", "Database=Postgres", "--fail-skips", "on"]);
     }
 
     [Fact]

@@ -2,7 +2,8 @@ using Microsoft.Playwright;
 
 namespace Chapters.Tests.Pages;
 
-/// <summary>Two chapters with cells that run, or in a whole run all, served by <c>serve</c>, and a browser to read it with.</summary>
+/// <summary>A book from <c>serve</c>, and a browser to read it with.</summary>
+/// <remarks>Writing every chapter takes a minute, so only a whole run with the real engine does that.</remarks>
 public class LiveBook : IAsyncLifetime
 {
     private protected static readonly string FakeEngine = Path.Combine(AppContext.BaseDirectory, "Pages", "engine");
@@ -56,7 +57,8 @@ public class LiveBook : IAsyncLifetime
 
     private async Task<OpenPage> ServeAsync()
     {
-        string[] notebooks = Sweep.IsWhole ? [] : ["notebooks/00-start-here.ipynb", "notebooks/04-consistency-models.ipynb"];
+        var hasEveryPage = Sweep.IsWhole && (_isFrozen || _engine != FakeEngine);
+        string[] notebooks = hasEveryPage ? [] : ["notebooks/00-start-here.ipynb", "notebooks/04-consistency-models.ipynb"];
         string[] frozen = ["00-start-here", "04-consistency-models", .. Sweep.IsWhole ? ["07-consensus"] : (string[])[]];
         var root = _isFrozen ? FrozenCourse.Write(_folder, frozen) : Book.Root;
         var port = Ports.Free();
