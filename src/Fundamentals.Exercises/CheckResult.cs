@@ -1,4 +1,5 @@
 using Fundamentals.Charts;
+using Fundamentals.Charts.Diagrams;
 
 namespace Fundamentals.Exercises;
 
@@ -39,6 +40,9 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
 
     /// <summary>Gets the failing run of a challenge's stage, with its trace and storyboard, or null.</summary>
     public StageFailure? Failure { get; init; }
+
+    /// <summary>Gets the concrete damage in a repair's failing run, or null.</summary>
+    internal Harm? Harm { get; init; }
 
     /// <summary>Gets a picture of the learner's run, or null.</summary>
     internal Diagram? Diagram { get; init; }

@@ -120,6 +120,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
             Tried = isCalm ? "no fault" : string.Join('\n', faults.Faults.Select(Describe)),
             Expected = exercise.Promise,
             Got = run.Outcome(),
+            Harm = run.FindHarm(),
             Diagram = FailureStory.Draw(sim.Trace, verdict, faults, calm),
         };
     }

@@ -1,3 +1,4 @@
+using Fundamentals.Charts.Diagrams;
 using Fundamentals.Faults;
 using Fundamentals.Histories;
 using Fundamentals.Networking;
@@ -28,6 +29,9 @@ internal sealed class Shoppers(Simulation sim)
 
     /// <summary>Gets or sets what sums up the run for the learner. Default: the clients' results.</summary>
     public Func<string> Outcome { get; set; } = () => sim.Outcome;
+
+    /// <summary>Gets or sets what finds the concrete damage once a run has failed. It returns null if it sees none.</summary>
+    public Func<Harm?> FindHarm { get; set; } = static () => null;
 
     public RandomStream Random => field ??= sim.Random("customers");
 
