@@ -4,6 +4,7 @@
     <type fullname="Fundamentals.Notebooks.Display.*" />
     <type fullname="Fundamentals.Notebooks.Session.Checkpoint" />
     <type fullname="Fundamentals.Notebooks.Session.CellScope" />
+    <type fullname="Fundamentals.Notebooks.Session.LineProbe" />
   </assembly>
   <!-- Plotly.NET's runtime. Formatting and equality use reflection; async, quotations and queries aren't needed. -->
   <assembly fullname="FSharp.Core">

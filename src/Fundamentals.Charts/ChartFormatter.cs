@@ -1,5 +1,6 @@
 using System.Runtime.CompilerServices;
 using Fundamentals.Faults;
+using Fundamentals.Simulator;
 using Microsoft.DotNet.Interactive.Formatting;
 using Plotly.NET;
 
@@ -21,7 +22,8 @@ public static class ChartFormatter
     /// <summary>
     /// Registers the notebook formatters. A <see cref="Picture"/> or a Plotly.NET <see cref="GenericChart"/> is then
     /// displayed as figure JSON, HTML and plain text, and a <see cref="Diagram"/> as SVG, HTML and plain text. A
-    /// <see cref="FaultSearch"/> gets a diagram of its failure. It is safe to call more than once.
+    /// <see cref="FaultSearch"/> gets the <see cref="RunLog"/> and a diagram of its failure. It is
+    /// safe to call more than once.
     /// </summary>
     public static void Register()
     {
@@ -41,8 +43,11 @@ public static class ChartFormatter
         Formatter.Register<Diagram>(diagram => DiagramHtml.Of(diagram), HtmlFormatter.MimeType);
         Formatter.Register<Diagram>(diagram => diagram.AltText, PlainTextFormatter.MimeType);
         Formatter.SetPreferredMimeTypesFor(typeof(FaultSearch), HtmlFormatter.MimeType, PlainTextFormatter.MimeType);
-        Formatter.Register<FaultSearch>(search => DiagramHtml.Of(search), HtmlFormatter.MimeType);
-        Formatter.Register<FaultSearch>(DiagramHtml.TextOf, PlainTextFormatter.MimeType);
+        Formatter.Register<FaultSearch>(SearchResult.Html, HtmlFormatter.MimeType);
+        Formatter.Register<FaultSearch>(SearchResult.Text, PlainTextFormatter.MimeType);
+        Formatter.SetPreferredMimeTypesFor(typeof(RunLog), HtmlFormatter.MimeType, PlainTextFormatter.MimeType);
+        Formatter.Register<RunLog>(log => LogHtml.Of(log.View(marks: [])), HtmlFormatter.MimeType);
+        Formatter.Register<RunLog>(log => log.ToString(), PlainTextFormatter.MimeType);
     }
 
     private static void Register<T>(Func<T, Picture> pictureOf)

@@ -1,6 +1,5 @@
 using System.Net;
 using System.Text;
-using Fundamentals.Faults;
 
 namespace Fundamentals.Charts;
 
@@ -27,17 +26,4 @@ internal static class DiagramHtml
             + $"""<img src="data:image/svg+xml;base64,{data}" alt="{WebUtility.HtmlEncode(diagram.AltText)}" """
             + """style="max-width:100%"></diagram-view></div>""";
     }
-
-    /// <summary>Returns a search's summary and, if it found a failure, its diagram and regression test.</summary>
-    public static string Of(FaultSearch search)
-    {
-        var summary = $"<p>{WebUtility.HtmlEncode($"{search}").Replace("\n", "<br>", StringComparison.Ordinal)}</p>";
-        return search.Failure is null ? summary : summary + Of(Lifelines.Of(search))
-            + "<details><summary>Regression test</summary>"
-            + $"<pre>{WebUtility.HtmlEncode(search.ToTest())}</pre></details>";
-    }
-
-    /// <summary>Returns the same as plain text.</summary>
-    public static string TextOf(FaultSearch search) =>
-        search.Failure is null ? $"{search}" : $"{search}\n\n{Lifelines.Of(search)}\n\n{search.ToTest()}";
 }

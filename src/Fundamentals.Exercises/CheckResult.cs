@@ -1,5 +1,6 @@
 using Fundamentals.Charts;
 using Fundamentals.Charts.Diagrams;
+using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises;
 
@@ -41,8 +42,11 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
     /// <summary>Gets the failing run of a challenge's stage, with its trace and storyboard, or null.</summary>
     public StageFailure? Failure { get; init; }
 
-    /// <summary>Gets the concrete damage in a repair's failing run, or null.</summary>
+    /// <summary>Gets the concrete damage in a repair's failing run, or null. It's shown instead of Expected and Got.</summary>
     internal Harm? Harm { get; init; }
+
+    /// <summary>Gets the log of a repair's failing run, or null.</summary>
+    internal LogView? Log { get; init; }
 
     /// <summary>Gets a picture of the learner's run, or null.</summary>
     internal Diagram? Diagram { get; init; }
@@ -66,9 +70,9 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
         yield return Message;
         if (Tried is not null)
             yield return $"  tried:    {(Failure is null ? Tried : Tried.ReplaceLineEndings("\n            "))}";
-        if (Expected is not null)
+        if (Expected is not null && Harm is null)
             yield return $"  expected: {Expected}";
-        if (Got is not null)
+        if (Got is not null && Harm is null)
             yield return $"  got:      {(Failure is null ? Got : Got.ReplaceLineEndings("\n            "))}";
         if (Printed is not null)
             yield return $"  printed:  {Printed.ReplaceLineEndings("\n            ")}";
@@ -76,6 +80,8 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
             yield return $"  {row[0]}: {row[1]} (before: {row[2]})";
         foreach (var line in Failure?.Replay?.Lines() ?? [])
             yield return line;
+        if (Log is not null)
+            yield return LogText.Of(Log.Title, Log.Open);
         if (Diagram is not null)
             yield return Diagram.AltText;
         if (Note is not null)

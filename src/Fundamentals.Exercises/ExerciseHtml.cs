@@ -19,9 +19,13 @@ internal static class ExerciseHtml
         var html = new StringBuilder()
             .Append($"""<div role="status" style="border-left:4px solid {Color(result.Status)};padding:4px 12px">""")
             .Append($"<strong>{StatusText.Icon(result.Status)} {StatusText.Word(result.Status)}</strong>: {Name(result.ExerciseId, result.Title)}")
-            .Append($"""<div style="margin:4px 0">{Encode(result.Message)}</div>""");
-        Row[] rows = [new("tried", result.Tried), new("expected", result.Expected), new("got", result.Got), new("printed", result.Printed)];
-        if (rows.Any(row => row.Value is not null))
+            .Append($"""<div style="margin:4px 0">{Message(result)}</div>""");
+        List<Row> rows = [new("tried", result.Tried)];
+        if (result.Harm is null)
+            rows.AddRange(new Row("expected", result.Expected), new Row("got", result.Got));
+        if (result.Log is null)
+            rows.Add(new("printed", result.Printed));
+        if (rows.Exists(row => row.Value is not null))
         {
             html.Append("<table>");
             foreach (var (name, value) in rows)
@@ -35,6 +39,7 @@ internal static class ExerciseHtml
 
         html.Append(result.Costs is { } costs ? Table(costs) : "");
         html.Append(Note(result.Note)).Append(OfferHints(result.HintCall)).Append("</div>");
+        html.Append(result.Log is { } log ? LogHtml.Of(log) + FoldPrinted(result.Printed) : "");
         html.Append(result.Diagram is { } diagram ? DiagramHtml.Of(diagram) : "");
         return html.Append(result.Failure?.Replay is { } replay ? ReplayHtml.Of(replay) : "").ToString();
     }
@@ -48,6 +53,20 @@ internal static class ExerciseHtml
         var lists = List(progress.CorePath) + optional;
         return $"<div><strong>{Encode(progress.Summary)}</strong>{lists}{Note(progress.Problem)}</div>";
     }
+
+    private static string Message(CheckResult result)
+    {
+        var message = Encode(result.Message);
+        if (result.Harm is null)
+            return message;
+        var damage = Encode(result.Harm.Sentence);
+        return message.Replace(damage, $"<div><b>{damage}</b></div>", StringComparison.Ordinal);
+    }
+
+    // The log has the prints too, but shortens them.
+    private static string FoldPrinted(string? printed) => printed is null
+        ? ""
+        : $"""<details><summary>What this run printed</summary><div style="{CodeStyle}">{Encode(printed)}</div></details>""";
 
     private static string Table(IReadOnlyList<string[]> rows)
     {

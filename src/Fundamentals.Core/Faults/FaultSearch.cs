@@ -2,8 +2,12 @@ namespace Fundamentals.Faults;
 
 /// <summary>
 /// Runs a scenario under faults until it fails, and shrinks that failure to the faults that it needs. A notebook shows
-/// the result with a diagram and a regression test.
+/// the result with the run's log, a diagram and a regression test.
 /// </summary>
+/// <remarks>
+/// The scenario's prints are held back. At the end, the search prints those of the failing run, or after a pass those
+/// of the run without faults.
+/// </remarks>
 public sealed partial class FaultSearch
 {
     private readonly SearchRuns _runs;
@@ -65,8 +69,9 @@ public sealed partial class FaultSearch
         [CallerArgumentExpression(nameof(scenario))] string scenarioCode = "Scenario")
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        return new FaultSearch(new(RunScenario, without ?? [], cancellationToken), scenarioCode, returnsFailure: false)
-            .Search(faults, seeds, nameof(scenario));
+        var runs = new SearchRuns(RunScenario, without ?? [], cancellationToken);
+        return RunQuietly(runs, () =>
+            new FaultSearch(runs, scenarioCode, returnsFailure: false).Search(faults, seeds, nameof(scenario)));
 
         string? RunScenario(Simulation sim)
         {
@@ -83,8 +88,9 @@ public sealed partial class FaultSearch
         [CallerArgumentExpression(nameof(scenario))] string scenarioCode = "Scenario")
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        return new FaultSearch(new(scenario, without ?? [], cancellationToken), scenarioCode, returnsFailure: true)
-            .Search(faults, seeds, nameof(scenario));
+        var runs = new SearchRuns(scenario, without ?? [], cancellationToken);
+        return RunQuietly(runs, () =>
+            new FaultSearch(runs, scenarioCode, returnsFailure: true).Search(faults, seeds, nameof(scenario)));
     }
 
     /// <summary>Runs another scenario, such as the repaired design, with the same seed and faults.</summary>
@@ -128,7 +134,37 @@ public sealed partial class FaultSearch
     }
 
     /// <summary>Says what failed and which faults that needs, or else what the search did and didn't cover.</summary>
-    public override string ToString() => Seed == 0 ? $"The scenario fails without any fault: {Failure}" : _report;
+    public override string ToString()
+    {
+        var report = Seed == 0 ? $"The scenario fails without any fault: {Failure}" : _report;
+        return Failure is null ? report : FailureReport.WithException(report, _shown);
+    }
+
+    /// <summary>Silently repeats the run of <see cref="Trace"/>, in a simulation that the caller prepares.</summary>
+    internal Simulation Repeat(Action<Simulation> prepare) => _runs.Play(_shown.Seed, Schedule, prepare).Simulation;
+
+    private static FaultSearch RunQuietly(SearchRuns runs, Func<FaultSearch> search)
+    {
+        FaultSearch? result = null;
+        try
+        {
+            // Rules and messages can print between runs too.
+            using (ConsoleTap.Silence())
+                result = search();
+            return result;
+        }
+        finally
+        {
+            var (run, printed) = result switch
+            {
+                null => ("The last run", runs.Printed),
+                { Failure: null } => ("The run without faults", result._shown.Printed),
+                _ => ("The failing run", result._shown.Printed),
+            };
+            if (printed.Summarize() is { } text)
+                Console.WriteLine($"{run} printed:\n{text}");
+        }
+    }
 
     private FaultSearch Search(NemesisOptions? faults, int? seeds, string parameter)
     {

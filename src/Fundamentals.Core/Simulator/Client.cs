@@ -137,6 +137,8 @@ public sealed partial class Client : Caller, IReceiver
         {
             EscapeHold.Follow(Simulation);
             ScriptsSimulation.Value = Simulation;
+            Simulation.Trace.Observer?.OnStarted(Name, job: null);
+            Simulation.Trace.Observer?.OnCalling(_script);
             await _script(this);
             Simulation.Guard.Loop.RequireInside("The end of a script");
             Simulation.Guard.OnClientEnded(this, failure: null);
@@ -144,6 +146,7 @@ public sealed partial class Client : Caller, IReceiver
         }
         catch (Exception failure)
         {
+            Simulation.Trace.Observer?.OnThrown(failure);
             Simulation.Guard.OnClientEnded(this, failure);
         }
 

@@ -229,6 +229,7 @@ internal sealed class Node : INode, IReceiver
 
     private void EndStep()
     {
+        _simulation.Trace.Observer?.OnStepEnded();
         if (_simulation.Trace.StateLog is not null)
             RecordState();
         if (_crashAfterStep is not { } crash)

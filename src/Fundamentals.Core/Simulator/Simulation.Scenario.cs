@@ -57,6 +57,7 @@ public sealed partial class Simulation
             await client.Delay(Faults.PlanStart(name, after));
             try
             {
+                Trace.Observer?.OnCalling(script);
                 client.Result = await script(client) ?? "";
             }
             catch (Exception error) when (Responses.DescribeFailedCall(error) is { } result)
@@ -143,6 +144,7 @@ public sealed partial class Simulation
         ArgumentNullException.ThrowIfNull(script);
         return async user =>
         {
+            user.Simulation.Trace.Observer?.OnCalling(script);
             await script(user);
             return "finishes";
         };

@@ -313,6 +313,7 @@ public sealed partial class Simulation : TimeProvider
     {
         Guard.Enter();
         StoppedOnTime = false;
+        using var observing = Trace.Observer?.OnRunning();
         try
         {
             var budget = EventCount + Options.EventBudget;
@@ -326,6 +327,7 @@ public sealed partial class Simulation : TimeProvider
                 EventCount++;
                 Trace.Current = 0;
                 Guard.Run(next);
+                Trace.Observer?.OnStepEnded();
                 Trace.Invariants?.Check();
             }
 
@@ -333,6 +335,7 @@ public sealed partial class Simulation : TimeProvider
         }
         catch (Exception failure) when (Guard.CanExplain(failure))
         {
+            Trace.Observer?.OnThrown(failure);
             throw Guard.Explain(failure);
         }
         finally

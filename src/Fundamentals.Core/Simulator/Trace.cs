@@ -124,6 +124,12 @@ public sealed class Trace
     /// </summary>
     internal StateLog? StateLog { get; set; }
 
+    /// <summary>Gets or sets what records the run's log, or null.</summary>
+    internal IRunObserver? Observer { get; set; }
+
+    /// <summary>Gets or sets a service's first exception, apart from failed calls and any after a broken rule.</summary>
+    internal ThrownError? FirstError { get; set; }
+
     /// <summary>Gets or sets what ended the run, such as an exception or a violated property, for diagrams to say.</summary>
     internal string? Failure { get; set; }
 
@@ -155,6 +161,7 @@ public sealed class Trace
     {
         var id = _events.Count + 1;
         _events.Add(new TraceEvent(id, at, kind, node, message, detail, cause));
+        Observer?.OnEvent(_events[id - 1]);
         return id;
     }
 }

@@ -14,6 +14,10 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     private Simulation? _current;
     private long _runs;
 
+    // A check repeats whatever the design prints a thousand times, so it shows the prints of only one run.
+    private PrintedText _printed = new();
+    private string? _firstPrints;
+
     // The scenario that is being searched. The last one also prices a repair.
     private Action<Shoppers, TDesign>? _scenario;
 
@@ -23,6 +27,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     public CheckResult Judge(TDesign design)
     {
         var variables = new SharedVariables(design);
+        using var console = ConsoleTap.Divert(text => _printed.Add(text));
         try
         {
             var result = FindFailure(design, exercise.Scenario, variables)
@@ -47,29 +52,51 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
         if (scenario is null)
             return null;
         _scenario = scenario;
+        ThrownError? firstError = null;
 
         // Some rules, such as "a good order is paid", apply only when nothing fails.
         for (var seed = 1UL; seed <= CalmSeeds; seed++)
         {
-            var run = Run(design, seed, FaultSchedule.Empty);
+            var run = TryCalmRun(design, seed);
             if (seed == 1 && variables.Changed is { } name)
                 return RejectShared(name);
-            if (run.Simulation.Violation is null)
+            if (seed == 1)
+                firstError = run?.Simulation.Trace.FirstError;
+            if (run is { Simulation.Violation: null })
                 continue;
 
-            // A customer may be stuck at an await that the simulator doesn't support. If so, the search throws.
-            if (!run.AreServed())
-                _ = Search();
+            // A customer may be stuck at an await that the simulator doesn't support.
+            if (run is not null)
+                ModelChecks.RequireClientsInside(run.Simulation);
             return Explain(seed, FaultSchedule.Empty);
         }
 
-        var search = Search();
-        return search.Failure is null ? null : Explain(search.Seed, search.Schedule);
-
-        FaultSearch Search() => FaultSearch.Run(sim => { _ = Play(design, new(sim)); }, seeds: exercise.Seeds);
+        try
+        {
+            var search = FaultSearch.Run(sim => { _ = Play(design, new(sim)); }, seeds: exercise.Seeds);
+            return search.Failure is null ? null : Explain(search.Seed, search.Schedule);
+        }
+        catch (SimulationException slip) when (firstError is not null && slip.InnerException is not null)
+        {
+            // The search rejects code that throws without a fault, even if no rule breaks.
+            return Explain(seed: 1, FaultSchedule.Empty);
+        }
 
         CheckResult Explain(ulong seed, FaultSchedule faults) =>
             RejectShared(variables.FindFilledBy(() => Run(design, seed, faults))) ?? Fail(design, seed, faults);
+    }
+
+    // Returns null if the design's exception ends the run.
+    private Shoppers? TryCalmRun(TDesign design, ulong seed)
+    {
+        try
+        {
+            return Run(design, seed, FaultSchedule.Empty);
+        }
+        catch (SimulationException error) when (LoggedRun.IsFromDesign(error))
+        {
+            return null;
+        }
     }
 
     private CheckResult? RejectShared(string? variable) => variable is null ? null : exercise.Wrong(
@@ -105,35 +132,44 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
         {
             Costs = costs.Count > 0 ? [["When", "With your repair", "Before"], .. costs] : null,
             Chart = measurement.Chart,
+            Printed = _firstPrints,
         };
     }
 
     private CheckResult Fail(TDesign design, ulong seed, FaultSchedule faults)
     {
-        var run = Run(design, seed, faults, recordsState: true);
+        var run = Prepare(seed, faults);
         var sim = run.Simulation;
-        var verdict = $"Invariant broken: {sim.Violation}.";
+        var logged = new LoggedRun(sim, () => Play(design, run));
         var isCalm = faults.Faults.Count == 0;
-        var calm = isCalm ? null : Run(design, seed, FaultSchedule.Empty, recordsState: true).Simulation.Trace;
-        return exercise.Wrong(Join(verdict, ThrownErrors.Describe(run), "The picture shows your design's run.")) with
+        var tried = isCalm ? "no fault" : string.Join('\n', faults.Faults.Select(Describe));
+        if (logged.HasEndedEarly || sim.Violation is null)
+            return exercise.Wrong($"{logged.Error}") with { Tried = tried, Log = logged.View(harm: null), Printed = logged.Printed };
+
+        var harm = run.FindHarm();
+        var verdict = $"Invariant broken: {sim.Violation}.";
+        var message = isCalm ? Join(logged.Error, harm?.Sentence, verdict) : Join(harm?.Sentence, verdict, logged.Error);
+        return exercise.Wrong(message) with
         {
-            Tried = isCalm ? "no fault" : string.Join('\n', faults.Faults.Select(Describe)),
+            Tried = tried,
             Expected = exercise.Promise,
             Got = run.Outcome(),
-            Harm = run.FindHarm(),
-            Diagram = FailureStory.Draw(sim.Trace, verdict, faults, calm),
+            Harm = harm,
+            Log = logged.View(harm),
+            Printed = logged.Printed,
+            Diagram = FailureStory.Draw(sim.Trace, verdict, faults, null),
         };
     }
 
     private Func<FaultSchedule, Shoppers> StoryOf(TDesign design) => faults => Run(design, seed: 1, faults);
 
-    private Shoppers Run(TDesign design, ulong seed, FaultSchedule faults, bool recordsState = false)
+    private Shoppers Run(TDesign design, ulong seed, FaultSchedule faults) => Play(design, Prepare(seed, faults));
+
+    private static Shoppers Prepare(ulong seed, FaultSchedule faults)
     {
         var sim = new Simulation(seed);
-        if (recordsState)
-            sim.RecordState();
         sim.At(TimeSpan.Zero, () => faults.Install(sim));
-        return Play(design, new(sim) { Faults = faults });
+        return new(sim) { Faults = faults };
     }
 
     private Shoppers Play(TDesign design, Shoppers shoppers)
@@ -148,6 +184,9 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
 
     private void Watch(Simulation sim)
     {
+        if (_runs == 1)
+            _firstPrints = _printed.Summarize();
+        _printed = new PrintedText();
         _current = sim;
         _runs++;
     }

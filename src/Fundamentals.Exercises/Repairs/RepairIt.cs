@@ -1,4 +1,3 @@
-using System.Text;
 using Fundamentals.Exercises.Checking;
 using Fundamentals.Simulator;
 
@@ -57,13 +56,11 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
             error = thread.Run(Judge, new Input(maxLooks: 1), () => examination.Progress) ?? error;
         return result ?? Explain(error!);
 
-        // A search repeats whatever the design prints a thousand times.
         void Judge()
         {
             try
             {
-                using (CheckConsole.Keep(new StringBuilder()))
-                    result = examination.Judge(answer());
+                result = examination.Judge(answer());
             }
             catch (Exception thrown) when (thrown is not ThreadInterruptedException)
             {
@@ -80,7 +77,7 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
         StoppedException => Wrong("Your code is stuck between two awaits. Look for an infinite loop or a blocking call."),
         SimulationException { InnerException: null or SimulationException } or InvalidOperationException =>
             Wrong(error.Message),
-        _ => Wrong($"Your code threw {error.GetBaseException().GetType().Name}: {error.GetBaseException().Message}"),
+        _ => Wrong($"Your code threw {ThrownError.Describe(error.GetBaseException())}"),
     };
 
     public CheckResult Wrong(string message) => new(Id, Title, CheckStatus.Wrong, message);

@@ -24,7 +24,7 @@ public static partial class HttpExtensions
     /// <param name="route">The path, such as <c>/orders/{id}</c>. See <see cref="HttpCall.RouteValue"/>.</param>
     /// <param name="handler">Returns the response. If it throws, the caller gets a 500.</param>
     public static void MapGet(this Service app, string route, Func<HttpCall, HttpReply> handler) =>
-        app.MapGet(route, call => Task.FromResult(handler(call)));
+        HttpRoutes.Of(app).Add("GET", route, handler);
 
     /// <inheritdoc cref="MapGet(Service, string, Func{HttpCall, HttpReply})"/>
     public static void MapGet(this Service app, string route, Func<HttpCall, Task<HttpReply>> handler) =>
@@ -33,7 +33,7 @@ public static partial class HttpExtensions
     /// <summary>Handles POST requests for a path.</summary>
     /// <inheritdoc cref="MapGet(Service, string, Func{HttpCall, HttpReply})"/>
     public static void MapPost(this Service app, string route, Func<HttpCall, HttpReply> handler) =>
-        app.MapPost(route, call => Task.FromResult(handler(call)));
+        HttpRoutes.Of(app).Add("POST", route, handler);
 
     /// <inheritdoc cref="MapPost(Service, string, Func{HttpCall, HttpReply})"/>
     public static void MapPost(this Service app, string route, Func<HttpCall, Task<HttpReply>> handler) =>
@@ -42,7 +42,7 @@ public static partial class HttpExtensions
     /// <summary>Handles PUT requests for a path.</summary>
     /// <inheritdoc cref="MapGet(Service, string, Func{HttpCall, HttpReply})"/>
     public static void MapPut(this Service app, string route, Func<HttpCall, HttpReply> handler) =>
-        app.MapPut(route, call => Task.FromResult(handler(call)));
+        HttpRoutes.Of(app).Add("PUT", route, handler);
 
     /// <inheritdoc cref="MapPut(Service, string, Func{HttpCall, HttpReply})"/>
     public static void MapPut(this Service app, string route, Func<HttpCall, Task<HttpReply>> handler) =>
@@ -51,7 +51,7 @@ public static partial class HttpExtensions
     /// <summary>Handles DELETE requests for a path.</summary>
     /// <inheritdoc cref="MapGet(Service, string, Func{HttpCall, HttpReply})"/>
     public static void MapDelete(this Service app, string route, Func<HttpCall, HttpReply> handler) =>
-        app.MapDelete(route, call => Task.FromResult(handler(call)));
+        HttpRoutes.Of(app).Add("DELETE", route, handler);
 
     /// <inheritdoc cref="MapDelete(Service, string, Func{HttpCall, HttpReply})"/>
     public static void MapDelete(this Service app, string route, Func<HttpCall, Task<HttpReply>> handler) =>

@@ -20,14 +20,20 @@ internal sealed class HttpRoutes
 
     public static HttpRoutes Of(Service app) => ByService.GetValue(app, static app => new HttpRoutes(app));
 
-    public void Add(string method, string template, Func<HttpCall, Task<HttpReply>> handler)
+    public void Add(string method, string template, Func<HttpCall, HttpReply> handler) =>
+        Add(method, template, source: handler, call => Task.FromResult(handler(call)));
+
+    public void Add(string method, string template, Func<HttpCall, Task<HttpReply>> handler) =>
+        Add(method, template, source: handler, handler);
+
+    private void Add(string method, string template, Delegate source, Func<HttpCall, Task<HttpReply>> handler)
     {
         var route = new HttpRoute(template);
         if (!route.IsSupported)
             _app.Reject($"Use only whole segments as parameters, as in /orders/{{id}}. “{template}” isn't supported.");
         if (_endpoints.Exists(other => other.Method == method && other.Route.Shape == route.Shape))
             _app.Reject($"Map each request once. {_app.Name} has two handlers for “{method} {template}”.");
-        _endpoints.Add(new Endpoint(method, route, handler));
+        _endpoints.Add(new Endpoint(method, route, source, handler));
     }
 
     private Task<HttpReply> Dispatch(HttpCall call)
@@ -37,12 +43,15 @@ internal sealed class HttpRoutes
             .Where(endpoint => endpoint.Method == call.Method && endpoint.Route.Matches(call.PathWithoutQuery))
             .MinBy(endpoint => endpoint.Route.Precedence, StringComparer.Ordinal);
         if (best is not null)
+        {
+            _app.Simulation.Trace.Observer?.OnCalling(best.Source);
             return best.Handler(call with { Route = best.Route });
+        }
 
         // A 404 would let a model with a misspelled path pass every search.
         _app.Reject($"Add a handler with MapGet, MapPost, MapPut or MapDelete. {_app.Name} has none for “{call}”.");
         return Task.FromResult(HttpReply.Of((int)HttpStatusCode.NotFound));
     }
 
-    private sealed record Endpoint(string Method, HttpRoute Route, Func<HttpCall, Task<HttpReply>> Handler);
+    private sealed record Endpoint(string Method, HttpRoute Route, Delegate Source, Func<HttpCall, Task<HttpReply>> Handler);
 }

@@ -80,7 +80,7 @@ public sealed class DisplayHandle
         var data = ValueFormatter.Format(value, _mimeTypes);
         // An update is an output of the cell that makes it, which need not be the one that first showed the value.
         if ((OutputSink.Current ?? _sink) is { } sink)
-            sink.Emit(new DisplayOutput(data, Id, isUpdate));
+            sink.Display(new DisplayOutput(data, Id, isUpdate));
         else
             Console.WriteLine(data.Text);
     }

@@ -27,16 +27,22 @@ internal sealed class CellChecks : CSharpSyntaxWalker
 
     private readonly TextEdits _edits = new();
     private readonly Lazy<SemanticModel>? _meaning;
+    private readonly LineProbes? _probes;
     private int _inQuery;
 
-    private CellChecks(Lazy<SemanticModel>? meaning) => _meaning = meaning;
+    private CellChecks(Lazy<SemanticModel>? meaning, LineProbes? probes)
+    {
+        _meaning = meaning;
+        _probes = probes;
+    }
 
     /// <summary>Writes the checks.</summary>
     /// <param name="tree">The cell.</param>
     /// <param name="meaning">Its meaning, asked for only where the cell has lambdas; null leaves those and other functions of one expression unchecked.</param>
-    public static TextEdits Of(SyntaxTree tree, Lazy<SemanticModel>? meaning)
+    /// <param name="probes">The probes to write along with them, or null for none.</param>
+    public static TextEdits Of(SyntaxTree tree, Lazy<SemanticModel>? meaning, LineProbes? probes = null)
     {
-        var checks = new CellChecks(meaning);
+        var checks = new CellChecks(meaning, probes);
         checks.Visit(tree.GetRoot());
         return checks._edits;
     }
@@ -48,6 +54,20 @@ internal sealed class CellChecks : CSharpSyntaxWalker
     public static bool NeedsProbing(SyntaxTree tree) => tree.GetRoot().DescendantNodes().Any(node =>
         node is BaseObjectCreationExpressionSyntax && node.Ancestors().OfType<EqualsValueClauseSyntax>().Any(value =>
             value.Parent is PropertyDeclarationSyntax or VariableDeclaratorSyntax { Parent.Parent: FieldDeclarationSyntax { Parent: TypeDeclarationSyntax } }));
+
+    public override void Visit(SyntaxNode? node)
+    {
+        if (_probes is null || node is not StatementSyntax statement)
+        {
+            base.Visit(node);
+            return;
+        }
+
+        var (before, after) = _probes.Around(statement);
+        Insert(statement.SpanStart, before);
+        base.Visit(statement);
+        Insert(statement.Span.End, after);
+    }
 
     public override void VisitWhileStatement(WhileStatementSyntax node) => Loop(node, node.Statement);
 
@@ -139,6 +159,15 @@ internal sealed class CellChecks : CSharpSyntaxWalker
         KeepScenarioCode(node);
     }
 
+    // Outside of parentheses, the colon of a check's global:: would begin a format.
+    public override void VisitInterpolation(InterpolationSyntax node)
+    {
+        var mayGetCheck = node.DescendantNodes().Any(inner => inner is AwaitExpressionSyntax or InvocationExpressionSyntax);
+        Insert(node.Expression.SpanStart, mayGetCheck ? "(" : "");
+        Visit(node.Expression);
+        Insert(node.Expression.Span.End, mayGetCheck ? ")" : "");
+    }
+
     public override void VisitAwaitExpression(AwaitExpressionSyntax node)
     {
         Insert(node.Expression.SpanStart, $"global::{Type}.Awaited(");
@@ -196,7 +225,9 @@ internal sealed class CellChecks : CSharpSyntaxWalker
             if (child == arrow && checkArrow)
             {
                 _edits.Replace(arrow!.ArrowToken.SpanStart, arrow.ArrowToken.Span.Length, open + "{");
-                Insert(arrow.Expression.SpanStart, (mayRecur ? EntryCall : Entry(arrow.Expression)) + (givesNothing ? "" : "return "));
+                var check = mayRecur ? EntryCall : Entry(arrow.Expression);
+                var probe = mayRecur ? null : _probes?.Before(arrow.Expression); // A property or ToString is only noise.
+                Insert(arrow.Expression.SpanStart, check + probe + (givesNothing ? "" : "return "));
             }
 
             Visit(child);
@@ -276,5 +307,9 @@ internal sealed class CellChecks : CSharpSyntaxWalker
     private static string Entry(SyntaxNode body) =>
         body.DescendantNodesAndSelf().Any(node => node is InvocationExpressionSyntax or BaseObjectCreationExpressionSyntax) ? EntryCall : Turn;
 
-    private void Insert(int position, string text) => _edits.Insert(position, text);
+    private void Insert(int position, string text)
+    {
+        if (text != "")
+            _edits.Insert(position, text);
+    }
 }

@@ -39,6 +39,7 @@ internal sealed record Origin(CellPart Part, IReadOnlyList<TextEdits> Steps)
             diagnostic.Id, message, tree.FilePath, line.LineNumber, start - line.Start, Math.Max(1, Math.Min(end, line.End) - start), line.ToString());
     }
 
-    private int Back(int position) =>
+    /// <summary>Finds the position in the learner's text that a position in the changed text comes from.</summary>
+    public int Back(int position) =>
         Math.Clamp(Steps.Reverse().Aggregate(position, (place, edits) => edits.Back(place)), 0, Part.Code.Length);
 }

@@ -1,3 +1,4 @@
+using System.Reflection;
 using Fundamentals.Controls;
 using Fundamentals.Notebooks.Controls;
 using Fundamentals.Notebooks.Display;
@@ -9,6 +10,9 @@ namespace Fundamentals.Notebooks.Session;
 internal static class LibraryHooks
 {
     private const string StepObserverKey = "Notebook.ObserveSteps";
+    private const string LineObserverKey = "Notebook.ObserveLines";
+    private const string LineFinderKey = "Notebook.FindLine";
+    private const string DisplayDiversionKey = "Notebook.PrintDisplays";
 
     private static int IsInstalled;
 
@@ -18,6 +22,9 @@ internal static class LibraryHooks
         if (Interlocked.Exchange(ref IsInstalled, 1) == 1)
             return;
         AppContext.SetData(StepObserverKey, new Func<Action, IDisposable>(onStep => new StepObserver(onStep)));
+        AppContext.SetData(LineObserverKey, new Func<Action<CellLine, string?, object?>, IDisposable>(LineProbe.Observe));
+        AppContext.SetData(LineFinderKey, new Func<MethodBase, int?, CellLine?>(CellSymbols.Quote));
+        AppContext.SetData(DisplayDiversionKey, new Func<IDisposable>(() => new DisplayDiversion()));
         ControlPanel.Host = Interactions.Show;
         Formatter.SubscribeToDisplayedValues(Show);
     }
@@ -28,6 +35,6 @@ internal static class LibraryHooks
         if (OutputSink.Current is not { } sink || displayed.IsUpdated)
             return;
         var forms = displayed.FormattedValues.Select(form => KeyValuePair.Create(form.MimeType, form.Value));
-        sink.Emit(new DisplayOutput(MimeBundle.From(forms)));
+        sink.Display(new DisplayOutput(MimeBundle.From(forms)));
     }
 }

@@ -32,6 +32,15 @@ internal sealed class OutputSink(Action<CellOutput> emit, Func<string, bool, str
 
     public void Emit(CellOutput output) => _output.Add(output);
 
+    /// <summary>Emits a value that code has asked to display, unless a <see cref="DisplayDiversion"/> takes it.</summary>
+    public void Display(DisplayOutput output)
+    {
+        if (DisplayDiversion.IsActive)
+            Console.WriteLine(output.Data.Text);
+        else
+            Emit(output);
+    }
+
     /// <summary>Emits the output that was held back. Call it when the cell has ended.</summary>
     public void End() => _output.End();
 

@@ -43,6 +43,9 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
     /// <summary>Gets the names of the members with <see cref="DiscardedResults"/>, if the libraries are fixed.</summary>
     public string[]? DisplayedMembers { get; init; }
 
+    /// <summary>Gets the errors that have cost a valid cell its probes or some of its checks.</summary>
+    public List<string> FailedRewrites { get; } = [];
+
     /// <summary>Tells whether an assembly is what a cell was compiled to.</summary>
     public static bool IsCell(Assembly? assembly) => assembly?.FullName?.StartsWith(AssemblyPrefix, StringComparison.Ordinal) == true;
 
@@ -153,8 +156,9 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
             return Compile(part with { Code = shown.Apply(part.Code), DisplaysDiscarded = false }, origin.Then(shown), dialect, cancellationToken);
         using var image = new MemoryStream();
         using var symbols = new MemoryStream();
+        var source = new CellSource(origin);
         var (compilation, emitted, checks) =
-            Emit(number, plain, model, References(part), image, symbols, cancellationToken);
+            Emit(number, plain, model, source, References(part), image, symbols, cancellationToken);
         if (origin.Steps.Count < MaxSteps
             && MovedNamespaces.Follow(plain.GetCompilationUnitRoot(cancellationToken), compilation.GlobalNamespace) is { } moved)
             return Compile(part with { Code = moved.Apply(part.Code) }, origin.Then(moved), dialect, cancellationToken);
@@ -167,6 +171,7 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
         references.Analyzers.Discover(compilation);
         var warnings = emitted.Diagnostics.Concat(references.Analyzers.Run(compilation, cancellationToken))
             .Where(d => d.Severity == DiagnosticSeverity.Warning && !Unimportant.Contains(d.Id))
+            .Where(warning => !LineProbes.IsAboutProbe(warning))
             .Select(origin.Then(checks).Trace).ToList();
         SemanticModel Meaning(string code)
         {
@@ -183,7 +188,8 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
             return new CompiledPart(static () => Task.FromResult<object?>(null), static _ => false, part, warnings);
         image.Position = symbols.Position = 0;
         var assembly = loadContext.LoadCell(image, symbols);
-        CellSymbols.Add(assembly, symbols.ToArray());
+        var text = compilation.SyntaxTrees[^1].GetText(CancellationToken.None);
+        CellSymbols.Add(assembly, symbols.ToArray(), source.QuoterFor(text, checks));
         var entry = compilation.GetEntryPoint(CancellationToken.None)!;
         var run = assembly.GetType(entry.ContainingType.MetadataName, throwOnError: true)!
             .GetMethod(entry.MetadataName)!
@@ -217,18 +223,21 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
         return line.Length > 80 ? line[..80] + "…" : line;
     }
 
-    // With all checks; where these do not compile, with those that need no knowledge of types; or else as it stands, which
-    // also tells where the code itself is wrong.
+    // If the rewritten cell doesn't compile, this leaves out the probes, then the checks that need types, and then all
+    // checks. The last attempt also shows where the code itself is wrong.
     private (CSharpCompilation Compilation, EmitResult Result, TextEdits Checks) Emit(
-        int number, SyntaxTree plain, Lazy<SemanticModel> meaning, IReadOnlyList<MetadataReference> references,
-        MemoryStream image, MemoryStream symbols, CancellationToken cancellationToken)
+        int number, SyntaxTree plain, Lazy<SemanticModel> meaning, CellSource source,
+        IReadOnlyList<MetadataReference> references, MemoryStream image, MemoryStream symbols,
+        CancellationToken cancellationToken)
     {
         ImmutableArray<InstrumentationKind> probing = CellChecks.NeedsProbing(plain) ? [InstrumentationKind.StackOverflowProbing] : [];
         if (!plain.GetDiagnostics(cancellationToken).Any(d => d.Severity == DiagnosticSeverity.Error))
         {
-            foreach (var depth in new[] { meaning, null })
+            var allProbes = new LineProbes(plain.GetRoot(cancellationToken), source);
+            (Lazy<SemanticModel>?, LineProbes?)[] attempts = [(meaning, allProbes), (meaning, null), (null, null)];
+            foreach (var (types, probes) in attempts)
             {
-                var checks = CellChecks.Of(plain, depth);
+                var checks = CellChecks.Of(plain, types, probes);
                 if (checks.IsEmpty)
                     continue;
                 var compilation = Compilation(number, Parse(checks.Apply(plain.ToString()), plain.FilePath), references);
@@ -237,6 +246,7 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
                     return (compilation, emitted, checks);
                 if (meaning.IsValueCreated ? HasErrors(meaning.Value.Compilation) : HasErrors(Compilation(number, plain, references)))
                     break;
+                FailedRewrites.Add($"{emitted.Diagnostics.FirstOrDefault(d => d.Severity == DiagnosticSeverity.Error)}");
             }
         }
 

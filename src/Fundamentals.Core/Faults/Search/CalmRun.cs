@@ -98,7 +98,7 @@ internal static class CalmRun
         var causes =
             from node in sim.Nodes
             from error in node.Service?.Errors ?? []
-            select $" {node.Name} throws {error.GetType().Name}: {error.Message}";
+            select $" {new ThrownError(node.Name, error)}";
         return $"{NobodyIsServed} {string.Join(" and ", unserved)} got only timeouts or errors.{string.Concat(causes)}";
     }
 }

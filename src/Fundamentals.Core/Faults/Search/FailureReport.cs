@@ -21,6 +21,17 @@ internal static class FailureReport
         + $"It needs {shrunk.Schedule.Faults.Count} of its {failed.Schedule.Faults.Count} faults.\n"
         + PassReport.DescribeKinds(exercised);
 
+    /// <summary>Adds the run's exception to a report. Without a fault, that is the likelier news, so it leads.</summary>
+    public static string WithException(string report, Trial failed)
+    {
+        if (failed.Error is { } fatal && ThrownError.LineOf(fatal.GetBaseException()) is { } line)
+            report += $"\nThe exception was thrown in {line}.";
+        var thrown = failed.Simulation.Trace.FirstError?.ToString();
+        if (thrown is null || report.Contains(thrown, StringComparison.Ordinal))
+            return report;
+        return failed.Schedule.Faults.Count == 0 ? $"{thrown}\n{report}" : $"{report}\n{thrown}";
+    }
+
     private static string Summarize(Trial shrunk)
     {
         var faultCount = shrunk.Schedule.Faults.Count(scheduled => scheduled.Fault.Kind is not FaultKind.LateStart);

@@ -79,5 +79,5 @@ internal static class ModelChecks
     private static SimulationException Mistake(string advice) => new(advice) { IsMistake = true };
 
     private static SimulationException Mistake(string advice, Exception cause) =>
-        new($"{advice} {cause.GetType().Name}: {cause.Message}", cause) { IsMistake = true };
+        new($"{advice} {ThrownError.Describe(cause)}", cause) { IsMistake = true };
 }

@@ -5,6 +5,11 @@ internal sealed record Trial(ulong Seed, FaultSchedule Schedule, Simulation Simu
 {
     /// <summary>Gets whether it broke a rule of <see cref="Simulation.Never"/>.</summary>
     public bool IsHarmed => Simulation.Trace.Invariants is { IsHarmed: true };
+
+    /// <summary>Gets the exception that ended the scenario, or null.</summary>
+    public Exception? Error { get; init; }
+
+    public required PrintedText Printed { get; init; }
 }
 
 /// <summary>Runs and judges a scenario for a search, and remembers the first failure.</summary>
@@ -22,6 +27,9 @@ internal sealed class SearchRuns(
     public ulong LastSeed { get; private set; }
 
     public Trial? Failed { get; private set; }
+
+    /// <summary>Gets what the latest run has printed.</summary>
+    public PrintedText Printed { get; private set; } = new();
 
     public Coverage Coverage { get; } = new();
 
@@ -63,15 +71,31 @@ internal sealed class SearchRuns(
     {
         cancellationToken.ThrowIfCancellationRequested();
         Thread.Sleep(0); // Lets a notebook's interrupt in, which short runs don't.
-        var sim = Create(seed, schedule);
-        prepare?.Invoke(sim);
-        var failure = Judge(sim);
-        ModelChecks.RequireUnchangedMessages(sim);
+        var trial = Play(seed, schedule, prepare);
+        ModelChecks.RequireUnchangedMessages(trial.Simulation);
 
         // A user may reach an unsupported await only after a fault, and the design isn't to blame for that.
-        if (failure is not null)
-            ModelChecks.RequireClientsInside(sim);
-        return new Trial(seed, schedule, sim, failure);
+        if (trial.Failure is not null)
+            ModelChecks.RequireClientsInside(trial.Simulation);
+        return trial;
+    }
+
+    /// <summary>Runs and judges the scenario, even after the search has ended.</summary>
+    public Trial Play(ulong seed, FaultSchedule schedule, Action<Simulation>? prepare)
+    {
+        var sim = Create(seed, schedule);
+        prepare?.Invoke(sim);
+        Printed = new PrintedText();
+        using var console = ConsoleTap.Divert(Printed.Add);
+        try
+        {
+            var failure = scenario(sim) ?? (sim.Violation is { } violation ? $"Invariant broken: {violation}." : null);
+            return new(seed, schedule, sim, failure) { Printed = Printed };
+        }
+        catch (Exception error) when (!EndsTheSearch(error))
+        {
+            return new(seed, schedule, sim, $"{error.GetType().Name}: {error.Message}") { Printed = Printed, Error = error };
+        }
     }
 
     /// <summary>Reports to .NET's trace listeners, and so to a notebook. A short search says nothing.</summary>
@@ -79,18 +103,6 @@ internal sealed class SearchRuns(
     {
         if (_events >= EventsBetweenReports)
             System.Diagnostics.Trace.WriteLine(Invariant($"{verb} {Count:N0} runs"), "Progress");
-    }
-
-    private string? Judge(Simulation sim)
-    {
-        try
-        {
-            return scenario(sim) ?? (sim.Violation is { } violation ? $"Invariant broken: {violation}." : null);
-        }
-        catch (Exception error) when (!EndsTheSearch(error))
-        {
-            return $"{error.GetType().Name}: {error.Message}";
-        }
     }
 
     private static bool EndsTheSearch(Exception error) =>

@@ -45,6 +45,7 @@ internal sealed class Job(Simulation simulation, ServiceHost host) : IAlarm
         }
 
         Runs++;
+        simulation.Trace.Observer?.OnStarted(host.Node.Name, this);
         host.Run(Handler, new(Job: this));
     }
 

@@ -44,45 +44,46 @@ public sealed class Service : Caller
     /// <see cref="UnavailableException"/>, which like an HTTP 500 doesn't say what was done before that.
     /// </param>
     public void Map<TRequest, TResponse>(Func<TRequest, Task<TResponse>> handler) =>
-        Add(typeof(TRequest), Handler.OfTask<TResponse>(body => handler((TRequest)body)));
+        Add(typeof(TRequest), handler, Handler.OfTask<TResponse>(body => handler((TRequest)body)));
 
     /// <inheritdoc cref="Map{TRequest, TResponse}(Func{TRequest, Task{TResponse}})"/>
     public void Map<TRequest>(Func<TRequest, Task> handler) =>
-        Add(typeof(TRequest), Handler.OfTask(body => handler((TRequest)body)));
+        Add(typeof(TRequest), handler, Handler.OfTask(body => handler((TRequest)body)));
 
     /// <inheritdoc cref="Map{TRequest, TResponse}(Func{TRequest, Task{TResponse}})"/>
     public void Map<TRequest, TResponse>(Func<TRequest, TResponse> handler) =>
-        Add(typeof(TRequest), Handler.OfResult<TResponse>(body => handler((TRequest)body)));
+        Add(typeof(TRequest), handler, Handler.OfResult<TResponse>(body => handler((TRequest)body)));
 
     /// <inheritdoc cref="Map{TRequest, TResponse}(Func{TRequest, Task{TResponse}})"/>
     public void Map<TRequest>(Action<TRequest> handler) =>
-        Add(typeof(TRequest), Handler.OfAction(body => handler((TRequest)body)));
+        Add(typeof(TRequest), handler, Handler.OfAction(body => handler((TRequest)body)));
 
     /// <summary>Handles a request that is only a word, as in <c>app.Map("status", () => …)</c>.</summary>
     /// <param name="request">The request's exact text.</param>
     /// <param name="handler">Returns the response, which is "OK" if it returns nothing and an error if it throws.</param>
     public void Map<TResponse>(string request, Func<Task<TResponse>> handler) =>
-        Add(request, Handler.OfTask<TResponse>(_ => handler()));
+        Add(request, handler, Handler.OfTask<TResponse>(_ => handler()));
 
     /// <inheritdoc cref="Map{TResponse}(string, Func{Task{TResponse}})"/>
-    public void Map(string request, Func<Task> handler) => Add(request, Handler.OfTask(_ => handler()));
+    public void Map(string request, Func<Task> handler) => Add(request, handler, Handler.OfTask(_ => handler()));
 
     /// <inheritdoc cref="Map{TResponse}(string, Func{Task{TResponse}})"/>
     public void Map<TResponse>(string request, Func<TResponse> handler) =>
-        Add(request, Handler.OfResult<TResponse>(_ => handler()));
+        Add(request, handler, Handler.OfResult<TResponse>(_ => handler()));
 
     /// <inheritdoc cref="Map{TResponse}(string, Func{Task{TResponse}})"/>
-    public void Map(string request, Action handler) => Add(request, Handler.OfAction(_ => handler()));
+    public void Map(string request, Action handler) => Add(request, handler, Handler.OfAction(_ => handler()));
 
     /// <summary>Runs a job in the background after every start. Requests don't wait for it.</summary>
     /// <param name="job">The job. If it throws, only the job ends.</param>
-    public void OnStart(Func<Task> job) => _host.AddJob(period: null, Handler.OfTask(_ => job()));
+    public void OnStart(Func<Task> job) => _host.AddJob(period: null, job, Handler.OfTask(_ => job()));
 
     /// <inheritdoc cref="OnStart(Func{Task})"/>
-    public void OnStart<TResult>(Func<TResult> job) => _host.AddJob(period: null, Handler.OfResult<TResult>(_ => job()));
+    public void OnStart<TResult>(Func<TResult> job) =>
+        _host.AddJob(period: null, job, Handler.OfResult<TResult>(_ => job()));
 
     /// <inheritdoc cref="OnStart(Func{Task})"/>
-    public void OnStart(Action job) => _host.AddJob(period: null, Handler.OfAction(_ => job()));
+    public void OnStart(Action job) => _host.AddJob(period: null, job, Handler.OfAction(_ => job()));
 
     /// <summary>
     /// Runs a job on a fixed schedule, like a loop around a <see cref="PeriodicTimer"/>. Runs never overlap, and one
@@ -90,13 +91,14 @@ public sealed class Service : Caller
     /// </summary>
     /// <param name="period">The time from a start to the first run, and between runs. Must be positive.</param>
     /// <param name="job">The job. If it throws, the next run still happens.</param>
-    public void Every(TimeSpan period, Func<Task> job) => Every(period, Handler.OfTask(_ => job()));
+    public void Every(TimeSpan period, Func<Task> job) => Every(period, job, Handler.OfTask(_ => job()));
 
     /// <inheritdoc cref="Every(TimeSpan, Func{Task})"/>
-    public void Every<TResult>(TimeSpan period, Func<TResult> job) => Every(period, Handler.OfResult<TResult>(_ => job()));
+    public void Every<TResult>(TimeSpan period, Func<TResult> job) =>
+        Every(period, job, Handler.OfResult<TResult>(_ => job()));
 
     /// <inheritdoc cref="Every(TimeSpan, Func{Task})"/>
-    public void Every(TimeSpan period, Action job) => Every(period, Handler.OfAction(_ => job()));
+    public void Every(TimeSpan period, Action job) => Every(period, job, Handler.OfAction(_ => job()));
 
     /// <summary>Adds a note to the trace, like a line in a log. Diagrams show it on the node's line.</summary>
     /// <param name="note">The text of the note.</param>
@@ -185,14 +187,15 @@ public sealed class Service : Caller
 
     internal override void OnBackgroundTaskFaulted(Task task) => _host.OnBackgroundTaskFaulted(task);
 
-    private void Every(TimeSpan period, Handler job)
+    private void Every(TimeSpan period, Delegate source, Handler job)
     {
         ArgumentOutOfRangeException.ThrowIfLessThanOrEqual(period, TimeSpan.Zero);
-        _host.AddJob(period, job);
+        _host.AddJob(period, source, job);
     }
 
-    private void Add(object request, Handler handler)
+    private void Add(object request, Delegate source, Handler handler)
     {
+        handler.Source = source;
         var isNew = _handlers.TryAdd(request, handler);
         if (!isNew)
             Reject($"Map each request once. {Name} has two handlers for “{(request as Type)?.Name ?? request}”.");

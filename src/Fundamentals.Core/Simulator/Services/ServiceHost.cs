@@ -85,7 +85,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     /// <summary>Says whether a message responds to a call that has timed out, or that a crash has abandoned.</summary>
     public bool IsLate(Message message) => IsResponse(message) && !App!.Calls.ContainsKey(message.Request);
 
-    public void AddJob(TimeSpan? period, Handler handler)
+    public void AddJob(TimeSpan? period, Delegate source, Handler handler)
     {
         if (!IsInStartup)
         {
@@ -96,6 +96,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
         // After a restart, the startup adds the same jobs again.
         if (_jobCount == Jobs.Count)
             Jobs.Add(new Job(simulation, this));
+        handler.Source = source;
         Jobs[_jobCount].Period = period;
         Jobs[_jobCount].Handler = handler;
         _jobCount++;
@@ -104,6 +105,8 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     /// <summary>Runs a handler until it ends or first has to wait.</summary>
     public void Run(Handler handler, Origin origin)
     {
+        if (handler.Source is { } source)
+            simulation.Trace.Observer?.OnCalling(source);
         object? result;
         try
         {
@@ -143,6 +146,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     public void OnBackgroundTaskFaulted(Task task)
     {
         var error = task.Exception!.InnerException!;
+        simulation.Trace.Observer?.OnThrown(error);
         if (!IsFailedCall(error) && BackgroundTasks.IsDiscarded(task, startup.Method.Module))
             Report(error);
     }
@@ -195,6 +199,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
 
     private void Fail(Origin origin, Exception error)
     {
+        simulation.Trace.Observer?.OnThrown(error);
         if (!IsFailedCall(error))
             Report(error);
         Respond(origin.Request, new Refusal(error.Message, HadNoEffect: false));
@@ -210,6 +215,8 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     private void Report(Exception error)
     {
         Node.Note($"throws {error.GetType().Name}");
+        if (simulation.Trace.Invariants is not { IsHarmed: true })
+            simulation.Trace.FirstError ??= new(Node.Name, error);
         if (!Errors.Exists(known => known.GetType() == error.GetType()))
             Errors.Add(error);
     }

@@ -25,6 +25,7 @@ internal abstract class Wait(Caller caller) : IAlarm
     {
         Caller.Waits.Add(this);
         Caller.LastWait = this;
+        Caller.Simulation.Trace.Observer?.OnWaitBegan(this);
         if (limit != Timeout.InfiniteTimeSpan)
             RingAfter(limit);
         if (token.CanBeCanceled)
@@ -38,6 +39,7 @@ internal abstract class Wait(Caller caller) : IAlarm
     public void Ring()
     {
         Close();
+        Caller.Simulation.Trace.Observer?.OnWaitEnded(this);
 
         // Completing a task erases its continuations, so look at them first.
         var root = AwaitChain.RootOf(Task, out var isShared);

@@ -1,0 +1,237 @@
+using System.Text;
+
+namespace Fundamentals.Simulator;
+
+/// <summary>Listens to a run, and has its rows written until a rule of <see cref="Simulation.Never"/> breaks.</summary>
+internal sealed class EventRecorder : IRunObserver
+{
+    private const int MaxPrintLength = 1_000;
+
+    private readonly Simulation _sim;
+    private readonly CodeRecorder _code;
+    private readonly MessageRecorder _messages;
+    private readonly WaitRecorder _waits;
+    private readonly Dictionary<string, string> _states = [];
+    private readonly StringBuilder _printed = new();
+    private int _stateChanges;
+
+    public EventRecorder(Simulation sim)
+    {
+        _sim = sim;
+        Rows = new LogRows(sim);
+        _code = new CodeRecorder(sim, Rows);
+        _messages = new MessageRecorder(sim.Trace, Rows, _code);
+        _waits = new WaitRecorder(Rows, _code);
+    }
+
+    public LogRows Rows { get; }
+
+    private Trace Trace => _sim.Trace;
+
+    private bool IsOff => Trace.Invariants is { IsHarmed: true } || _sim.Guard.Loop is { IsRunning: true, IsCurrent: false };
+
+    private string RunningNode => _code.Current?.Flow.Node ?? _sim.CurrentService?.Name ?? "";
+
+    public IDisposable OnRunning() => new Listening(this);
+
+    public void OnEvent(TraceEvent happened)
+    {
+        if (IsOff)
+            return;
+        CatchUp();
+        var row = happened.Kind switch
+        {
+            TraceKind.Send => _messages.Send(happened.Message!),
+            TraceKind.Deliver => _messages.Deliver(happened),
+            TraceKind.Drop => _messages.Drop(happened),
+            TraceKind.Timer when !Trace.IsService(happened.Node) => AddTimer(happened),
+            TraceKind.Fault => AddFault(happened.Node, (FaultChange)happened.Detail!),
+            TraceKind.Note => AddNote(happened.Node, $"{happened.Detail}"),
+            _ => null,
+        };
+        row?.Events.Add(happened.Id);
+    }
+
+    public void OnStarted(string name, Job? job)
+    {
+        if (IsOff)
+            return;
+        CatchUp();
+        var label = job switch
+        {
+            null => "",
+            { Period: null } => "OnStart",
+            _ => $"job run {job.Runs}",
+        };
+        _code.Current = Rows.Add(new Flow(name, label, series: job));
+        _code.Current.Events.Add(Trace.Current);
+    }
+
+    public void OnCalling(Delegate code)
+    {
+        if (!IsOff)
+            _code.OnCalling(code);
+    }
+
+    public void OnWaitBegan(Wait wait)
+    {
+        if (!IsOff)
+            _waits.Begin(wait);
+    }
+
+    public void OnWaitEnded(Wait wait)
+    {
+        if (IsOff)
+            return;
+        CatchUp();
+        var row = _waits.End(wait);
+        row?.Events.Add(Trace.Current);
+        if (row is not null && wait is CallWait call)
+            _messages.EndCall(row, call, Trace.Current > 0 ? Trace.Events[(int)Trace.Current - 1] : null);
+    }
+
+    public void OnThrown(Exception error)
+    {
+        if (IsOff)
+            return;
+        CatchUp();
+        var line = ThrownError.LineOf(error);
+        var row = _code.At(_code.FlowOf(RunningNode), line);
+        var type = error.GetType().Name;
+        var place = line is { Code: "" } ? $" in {line}" : "";
+        if (Responses.DescribeFailedCall(error) is not null)
+            row.Add(FactKind.Event, $"throws {type}");
+        else
+            row.Add(FactKind.Exception, $"throws {type}{place}: {ValueText.Shorten(error.Message)}");
+    }
+
+    public void OnStepEnded()
+    {
+        if (!IsOff)
+        {
+            EndPrintedLine();
+            _messages.NoteStrikes();
+            _code.EndStep();
+            NoteStates();
+        }
+
+        _code.Current = null;
+        Rows.Step++;
+    }
+
+    private static string Describe(Fault fault, bool begins) => (fault.Kind, begins) switch
+    {
+        (FaultKind.Crash, true) => "crashes",
+        (FaultKind.Crash, false) => "restarts",
+        (FaultKind.Pause, true) => "pauses",
+        (FaultKind.Pause, false) => "resumes",
+        (FaultKind.Isolate, true) => "is cut off from the other nodes",
+        (FaultKind.Isolate, false) => "is connected again",
+        (FaultKind.Skew, true) =>
+            $"its clock jumps {Code.Words(fault.Offset.Duration())} {(fault.Offset > TimeSpan.Zero ? "ahead" : "back")}",
+        _ => $"{fault} {(begins ? "begins" : "ends")}",
+    };
+
+    // These have no hook of their own, so they're collected before the next fact is written.
+    private void CatchUp()
+    {
+        NoteStates();
+        _messages.NoteStrikes();
+        _code.NoteChanges();
+    }
+
+    private LogRow AddTimer(TraceEvent fired)
+    {
+        var timer = ValueText.Of(fired.Detail);
+        _code.Current = Rows.Add(new Flow(fired.Node, "timer", series: (fired.Node, timer)));
+        _code.Current.Add(FactKind.Event, $"{timer} fires");
+        return _code.Current;
+    }
+
+    private LogRow? AddFault(string node, FaultChange change)
+    {
+        // These begin with the run, long before they have an effect.
+        if (change.Fault is { Aim: not null } or { Kind: FaultKind.LateStart })
+            return null;
+        var row = Rows.Add(new Flow(node, label: "", series: change.Number));
+        var isCrash = change is { Begins: true, Fault.Kind: FaultKind.Crash };
+        var losesMemory = isCrash && (change.Fault.LoseMemory || Trace.Forgetful.Contains(node));
+        row.IsFault = change.Begins;
+        row.Add(FactKind.Fault, Describe(change.Fault, change.Begins) + (losesMemory ? ", and loses its memory" : ""));
+        if (isCrash)
+            _waits.Abandon(node);
+        return row;
+    }
+
+    private LogRow? AddNote(string node, string note)
+    {
+        var isReported = Rows.Open is { Facts: [.., { Kind: FactKind.Exception }] };
+        if (isReported || (note == Client.Done && !Trace.Nodes.Contains(node)))
+            return Rows.Open;
+        var row = _code.Here(node);
+        var text = ValueText.Shorten(note);
+        if (row.HasCode)
+            row.Add(FactKind.Output, $"notes “{text}”");
+        else
+            row.Add(FactKind.Event, text);
+        return row;
+    }
+
+    // Show often repeats a variable, so it gets no row of its own after a change that the log already has.
+    private void NoteStates()
+    {
+        for (; _stateChanges < Trace.States.Count; _stateChanges++)
+        {
+            var (at, node, state, _) = Trace.States[_stateChanges];
+            string?[] parts = [state.Role, state.Term is { } term ? $"term {term}" : null, state.Value, state.Variable];
+            var text = string.Join(", ", parts.Where(part => !string.IsNullOrEmpty(part)).DefaultIfEmpty("nothing"));
+            var isNews = _states.GetValueOrDefault(node, text) != text;
+            _states[node] = text;
+            var step = Rows.Backward().TakeWhile(row => row.Step == Rows.Step - 1 && row.At == at)
+                .Where(row => row.Flow.Node == node).ToList();
+            if (!isNews || step.Exists(row => row.Has(FactKind.Change)))
+                continue;
+            var last = step.FirstOrDefault();
+            var shown = last is { HasCode: false } || step.Count == 1 ? last! : Rows.Add(last?.Flow ?? new Flow(node, ""));
+            shown.Add(FactKind.Change, $"{node} holds {ValueText.Shorten(text)}");
+        }
+    }
+
+    private void OnLine(SourceLine line, string? name, object? value)
+    {
+        if (!IsOff)
+            _code.OnLine(line, name, value);
+    }
+
+    // What a rule prints after every event belongs to no node.
+    private void OnPrinted(string text)
+    {
+        if (IsOff || _code.IsStepFull || _sim.Guard.UnderWay is null)
+            return;
+        if (_printed.Length < MaxPrintLength)
+            _printed.Append(text);
+        if (text.EndsWith('\n'))
+            EndPrintedLine();
+    }
+
+    private void EndPrintedLine()
+    {
+        if (_printed.Length == 0)
+            return;
+        _code.Here(RunningNode).Add(FactKind.Output, $"prints “{ValueText.Shorten(_printed.ToString().TrimEnd())}”");
+        _printed.Clear();
+    }
+
+    private sealed class Listening(EventRecorder recorder) : IDisposable
+    {
+        private readonly IDisposable? _lines = NotebookHost.ObserveLines(recorder.OnLine);
+        private readonly ConsoleTap _console = ConsoleTap.Copy(recorder.OnPrinted);
+
+        public void Dispose()
+        {
+            _lines?.Dispose();
+            _console.Dispose();
+            recorder._code.Current = null;
+        }
+    }
+}

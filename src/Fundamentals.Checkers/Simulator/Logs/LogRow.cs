@@ -1,0 +1,89 @@
+namespace Fundamentals.Simulator;
+
+/// <summary>One request, run of a job or user's script, across its awaits.</summary>
+internal sealed class Flow
+{
+    public Flow(string node, string label, Flow? cause = null, object? series = null)
+    {
+        Node = node;
+        Label = label;
+        Root = cause?.Root ?? this;
+        Series = cause?.Series ?? series ?? this;
+    }
+
+    public string Node { get; }
+
+    /// <summary>Gets its name within the node, such as "request 2". A user's script has none.</summary>
+    public string Label { get; }
+
+    /// <summary>Gets the script or run of a job that led to it.</summary>
+    public Flow Root { get; }
+
+    /// <summary>Gets what all runs of its root's job have in common.</summary>
+    public object Series { get; }
+
+    /// <summary>Gets or sets its latest row that has code.</summary>
+    public LogRow? LastLine { get; set; }
+}
+
+/// <summary>A statement or event in a log, with what it did.</summary>
+internal sealed record LogRow(int Number, TimeSpan At, long Step, Flow Flow)
+{
+    public SourceLine? Line { get; set; }
+
+    /// <summary>Gets whether its statement began in an earlier row.</summary>
+    public bool IsContinued { get; init; }
+
+    /// <summary>Gets or sets whether its code has gone on to another statement after waiting.</summary>
+    public bool IsPassed { get; set; }
+
+    /// <summary>Gets or sets whether a fault strikes here, instead of merely having another effect.</summary>
+    public bool IsFault { get; set; }
+
+    /// <summary>Gets or sets the request that arrives here, as text, or null.</summary>
+    public string? Request { get; set; }
+
+    public List<LogFact> Facts { get; init; } = [];
+
+    /// <summary>Gets the IDs of the trace events that it shows.</summary>
+    public List<long> Events { get; } = [];
+
+    /// <summary>Gets the numbers of the rows that sent its message, or ran on its node during its await.</summary>
+    public List<int> Related { get; } = [];
+
+    /// <summary>Gets or sets how many rows before it weren't kept.</summary>
+    public int DroppedBefore { get; set; }
+
+    public bool HasCode => Line is { Code: not "" };
+
+    public bool Has(FactKind kind) => Facts.Exists(fact => fact.Kind == kind);
+
+    public void Add(FactKind kind, string text, string? variable = null) => Facts.Add(new(kind, text, variable));
+}
+
+/// <summary>One thing that a row did.</summary>
+internal sealed record LogFact(FactKind Kind, string Text, string? Variable = null);
+
+internal enum FactKind
+{
+    Event,
+    Branch,
+
+    /// <summary>The value of a local variable.</summary>
+    Value,
+
+    /// <summary>A write to what outlives the request.</summary>
+    Change,
+
+    /// <summary>A print or a note.</summary>
+    Output,
+
+    /// <summary>What other code did during an await.</summary>
+    Meanwhile,
+    Fault,
+    Exception,
+    Harm,
+
+    /// <summary>What the log says about itself.</summary>
+    Remark,
+}

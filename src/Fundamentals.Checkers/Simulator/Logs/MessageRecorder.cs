@@ -1,0 +1,124 @@
+namespace Fundamentals.Simulator;
+
+/// <summary>Writes the rows for messages, and what the network did to them.</summary>
+internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder code)
+{
+    private readonly Dictionary<long, (int Row, Flow Flow)> _senders = [];
+    private readonly Dictionary<long, Message> _requests = [];
+    private readonly Dictionary<string, int> _handled = [];
+    private int _strikes;
+
+    public LogRow Send(Message message)
+    {
+        if (message.Request != 0)
+            _requests.TryAdd(message.Request, message);
+        var body = ValueText.Of(message.Body);
+        var isFromHandler = IsResponse(message) && trace.IsService(message.From);
+        var row = isFromHandler ? RowForResponse(code.FlowOf(message.From)) : code.Here(message.From);
+        row.Add(FactKind.Event, IsResponse(message) ? $"responds to {message.To} with {body}" : $"sends {body} to {message.To}");
+        _senders[message.Id] = (row.Number, row.Flow);
+        return row;
+    }
+
+    /// <summary>Begins a flow for a message. Returns null for a response, which resumes the flow that awaits it.</summary>
+    public LogRow? Deliver(TraceEvent arrival)
+    {
+        var message = arrival.Message!;
+        var isStateMachine = trace.Nodes.Contains(message.To) && !trace.IsService(message.To);
+        if (IsResponse(message) && !isStateMachine)
+            return null;
+        var number = _handled[message.To] = _handled.GetValueOrDefault(message.To) + 1;
+        var label = $"{(isStateMachine ? "message" : "request")} {number}";
+        var row = rows.Add(new Flow(message.To, label, cause: SenderOf(message)));
+        row.Request = ValueText.Of(message.Body);
+        row.Add(FactKind.Event, $"gets {row.Request} from {message.From}");
+        DescribeJourney(row, arrival);
+        return code.Current = row;
+    }
+
+    /// <summary>Says how a call has ended.</summary>
+    public void EndCall(LogRow row, CallWait call, TraceEvent? step)
+    {
+        var callee = call.Request.To;
+        if (step is not { Kind: TraceKind.Deliver } end)
+        {
+            var isTimeout = step is { Kind: TraceKind.Timeout, Detail: null };
+            row.Add(FactKind.Event, $"the call to {callee} {(isTimeout ? "times out" : "is canceled")}");
+            return;
+        }
+
+        var isNamedInCode = row.Line?.Code.Contains($"\"{callee}\"", StringComparison.Ordinal) == true;
+        row.Add(FactKind.Event, $"gets {ValueText.Of(end.Message!.Body)}{(isNamedInCode ? "" : $" from {callee}")}");
+        DescribeJourney(row, end);
+    }
+
+    public LogRow Drop(TraceEvent drop)
+    {
+        var message = drop.Message!;
+        var dropped = (Dropped)drop.Detail!;
+        var fate = dropped switch
+        {
+            { Rule: FaultInjector.SenderCrashed } => $"never leaves, because {message.From} crashes first",
+            { Reason: DropReason.Cut } => "is lost in the partition",
+            { Reason: DropReason.Down } => $"is lost, because {message.To} is down",
+            { Reason: DropReason.Late } => "arrives after its call has ended",
+            { Reason: DropReason.Lost } or { Rule: "lost" } => "is lost",
+            _ => $"is dropped ({dropped})",
+        };
+        if (rows.Open is { Events: [.., var last] } sending && last == drop.Cause)
+        {
+            sending.Add(FactKind.Fault, $"it {fate}");
+            return sending;
+        }
+
+        var row = rows.Add(new Flow(message.To, label: "", cause: SenderOf(message)));
+        row.Add(FactKind.Fault, $"{ValueText.Of(message.Body)} from {message.From} {fate}");
+        row.Related.Add(_senders.GetValueOrDefault(message.Id).Row);
+        return row;
+    }
+
+    /// <summary>Marks the messages that an aimed fault has struck, which happens just after their send event.</summary>
+    public void NoteStrikes()
+    {
+        for (; _strikes < trace.Strikes.Count; _strikes++)
+        {
+            var (sent, fault) = trace.Strikes[_strikes];
+            if (fault.Kind is FaultKind.Duplicate)
+                continue;
+            var row = rows.Backward().FirstOrDefault(row => row.Events.Contains(sent.Id));
+            row?.IsFault = true;
+            if (fault.Kind is FaultKind.Delay)
+                row?.Add(FactKind.Fault, $"it's delayed by {Code.Words(fault.Delay)}");
+        }
+    }
+
+    private Flow? SenderOf(Message message) => _senders.GetValueOrDefault(message.Id).Flow;
+
+    private bool IsResponse(Message message) => _requests.TryGetValue(message.Request, out var request)
+        && request.Id != message.Id && request.From == message.To;
+
+    // The last line that ran may be a helper's, so only a handler of one row shares it with its response.
+    private LogRow RowForResponse(Flow flow)
+    {
+        var isOneRow = rows.Open is { IsContinued: false } open && open.Flow == flow && open.Events.Contains(trace.Current);
+        return isOneRow ? rows.Open! : rows.Plain(flow);
+    }
+
+    private void DescribeJourney(LogRow row, TraceEvent arrival)
+    {
+        var message = arrival.Message!;
+        row.Related.Add(_senders.GetValueOrDefault(message.Id).Row);
+        var fault = trace.Strikes.Find(strike => strike.Sent.Message?.Id == message.Id).Fault;
+        var departure = trace.Events[(int)arrival.Cause - 1].Kind;
+        var trouble = departure switch
+        {
+            TraceKind.Duplicate => "a duplicate from the network",
+            TraceKind.Corrupt => "changed by the network",
+            _ => fault is { Kind: FaultKind.Delay } ? $"{Code.Words(fault.Delay)} late" : null,
+        };
+        if (trouble is null)
+            return;
+        row.Add(FactKind.Fault, trouble);
+        row.IsFault = fault is not null;
+    }
+}

@@ -1,0 +1,94 @@
+using Fundamentals.Notebooks.Session;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
+
+namespace Fundamentals.Notebooks.Rewriting;
+
+/// <summary>Writes the calls of <see cref="LineProbe"/> for the statements of a cell's functions.</summary>
+/// <remarks>
+/// Probes go between statements and never around an expression, so they need no types and change no control flow.
+/// </remarks>
+internal sealed class LineProbes(SyntaxNode root, CellSource source)
+{
+    private const string Type = "global::Fundamentals.Notebooks.Session.LineProbe";
+
+    private readonly AssignedVariables _variables = new(root);
+
+    /// <summary>Says whether a warning is only about the <c>else</c> that an <c>if</c> on a constant has gained.</summary>
+    public static bool IsAboutProbe(Diagnostic warning) =>
+        warning is { Id: "CS0162", Location: { SourceTree: { } tree } location }
+        && tree.GetRoot().FindNode(location.SourceSpan).FirstAncestorOrSelf<BlockSyntax>() is { Statements: [var only] }
+        && only.ToString().StartsWith(Type, StringComparison.Ordinal);
+
+    /// <summary>Returns the probe for the body of a function that is one expression.</summary>
+    public string Before(ExpressionSyntax body) => Line(body);
+
+    /// <summary>Returns the text to insert on either side of a statement.</summary>
+    public (string Before, string After) Around(StatementSyntax statement)
+    {
+        var isInList = statement.Parent is BlockSyntax or SwitchSectionSyntax or LabeledStatementSyntax;
+
+        // Braces would hide what the compiler has to say about these.
+        var isSlip = !isInList && statement is EmptyStatementSyntax or LocalDeclarationStatementSyntax;
+        if (isSlip || !IsObserved(statement))
+            return ("", "");
+        var before = OnEntering(statement) + (HasLine(statement) ? Line(statement) : "");
+        var after = statement switch
+        {
+            IfStatementSyntax { Else: null } test => $"else{{{Branch(test, isTaken: false)}}}",
+            ExpressionStatementSyntax or LocalDeclarationStatementSyntax => Values(statement),
+            _ => "",
+        };
+        return before == "" || isInList ? (before, after) : ("{" + before, after + "}");
+    }
+
+    private static bool IsObserved(StatementSyntax statement)
+    {
+        for (var outer = statement.Parent; outer is not null; outer = outer.Parent)
+        {
+            if (IsFunction(outer))
+                return true;
+            if (IsTightLoop(outer))
+                return false;
+        }
+
+        return false;
+    }
+
+    private static bool IsFunction(SyntaxNode node) => node is BaseMethodDeclarationSyntax
+        or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or AccessorDeclarationSyntax;
+
+    // Probes would more than double the time of a loop that only calculates.
+    private static bool IsTightLoop(SyntaxNode node) =>
+        node is ForStatementSyntax or WhileStatementSyntax or DoStatementSyntax
+        && !node.DescendantNodes().Any(inner => inner is InvocationExpressionSyntax or AwaitExpressionSyntax);
+
+    private static bool HasLine(StatementSyntax statement) => statement switch
+    {
+        BlockSyntax or TryStatementSyntax or DoStatementSyntax or LabeledStatementSyntax or EmptyStatementSyntax => false,
+        LocalFunctionStatementSyntax or LocalDeclarationStatementSyntax { IsConst: true } => false,
+        WhileStatementSyntax loop => !loop.Condition.IsKind(SyntaxKind.TrueLiteralExpression),
+        _ => true,
+    };
+
+    private string OnEntering(StatementSyntax body) => body.Parent switch
+    {
+        IfStatementSyntax test => Branch(test, isTaken: true),
+        ElseClauseSyntax { Parent: IfStatementSyntax test } => Branch(test, isTaken: false),
+        CommonForEachStatementSyntax or ForStatementSyntax => Values(body.Parent),
+        CatchClauseSyntax clause => Line(clause) + Values(clause),
+        SwitchSectionSyntax section when section.Statements[0] == body => Line(section),
+        _ => "",
+    };
+
+    private string Line(SyntaxNode node) => $"{Type}.Line({Site(node, variable: null)});";
+
+    private string Branch(IfStatementSyntax test, bool isTaken) =>
+        $"{Type}.Branch({Site(test, variable: "")},{(isTaken ? "true" : "false")});{Values(test)}";
+
+    private string Values(SyntaxNode node) =>
+        string.Concat(_variables.Of(node).Select(name => $"{Type}.Value({Site(node, name)},{name});"));
+
+    private int Site(SyntaxNode node, string? variable) => LineProbe.Register(source, node.Span, variable);
+}
