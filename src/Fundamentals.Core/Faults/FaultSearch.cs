@@ -36,9 +36,6 @@ public sealed partial class FaultSearch
     /// <summary>Gets how many faults of each requested kind began during the search. A 0 means it wasn't tested.</summary>
     public IReadOnlyDictionary<FaultKind, int> Exercised => _exercised;
 
-    /// <summary>Gets the failing seed's run without faults, for comparison, or null if no fault is to blame.</summary>
-    internal Trace? CalmTrace { get; private set; }
-
     /// <summary>
     /// Searches for the simplest faults that break a scenario's invariants. It aims late starts, single faults, wrong
     /// clocks and combinations at a run without any, and then tries random schedules. The result is the same on every
@@ -157,7 +154,6 @@ public sealed partial class FaultSearch
         CountFaults(requested: Enum.GetValues<FaultKind>());
         if (_runs.Failed is not { } failed)
             return new PassReport(_runs, calm, _returnsFailure).OfAimed(search);
-        RecordCalmTrace(failed);
         _shown = new FailureShrinker(_runs, failed).ShrinkAimed();
         return FailureReport.OfAimed(_shown, _runs.Count);
     }
@@ -169,15 +165,8 @@ public sealed partial class FaultSearch
         CountFaults(requested: faults.Kinds);
         if (_runs.Failed is not { } failed)
             return new PassReport(_runs, calm, _returnsFailure).OfNemesis(search.Options, Exercised);
-        RecordCalmTrace(failed);
         _shown = new FailureShrinker(_runs, failed).Shrink(keepsFailure: false);
         return FailureReport.OfNemesis(failed, _shown, Exercised);
-    }
-
-    private void RecordCalmTrace(Trial failed)
-    {
-        var calm = _runs.Record(failed.Seed, new FaultSchedule { RunLength = failed.Schedule.RunLength });
-        CalmTrace = calm.Failure is null ? calm.Simulation.Trace : null;
     }
 
     private void CountFaults(IReadOnlyList<FaultKind> requested)

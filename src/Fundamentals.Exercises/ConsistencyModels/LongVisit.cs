@@ -181,7 +181,7 @@ internal sealed class LongVisit
                 tried,
                 Expected: $"every reload shows {_saved}, which she saved last",
                 got),
-            Diagram = FailureStory.Draw(_sim.Trace, verdict, _sim.Faults.Schedule, null),
+            Diagram = FailureStory.Draw(_sim.Trace, verdict, _sim.Faults.Schedule, followsVerdict: true),
         };
     }
 }

@@ -114,14 +114,13 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
         var sim = run.Simulation;
         var verdict = $"Invariant broken: {sim.Violation}.";
         var isCalm = faults.Faults.Count == 0;
-        var calm = isCalm ? null : Run(design, seed, FaultSchedule.Empty, recordsState: true).Simulation.Trace;
         return exercise.Wrong(Join(verdict, ThrownErrors.Describe(run), "The picture shows your design's run.")) with
         {
             Tried = isCalm ? "no fault" : string.Join('\n', faults.Faults.Select(Describe)),
             Expected = exercise.Promise,
             Got = run.Outcome(),
             Harm = run.FindHarm(),
-            Diagram = FailureStory.Draw(sim.Trace, verdict, faults, calm),
+            Diagram = FailureStory.Draw(sim.Trace, verdict, faults, run.FindHarm(), followsVerdict: true),
         };
     }
 

@@ -28,6 +28,10 @@ internal sealed class SvgLayout(Diagram diagram)
     /// <summary>Gets all the text that is drawn, with wrapped lines joined again.</summary>
     public string Prose => string.Join(' ', Texts.Select(text => text.Value));
 
+    public IEnumerable<string> RedSentences => _svg.Descendants()
+        .Where(marker => marker.Name.LocalName == "sentence" && marker.Attribute("harm") is not null)
+        .Select(marker => marker.Attribute("says")!.Value);
+
     /// <summary>Gets how many shapes are striped as out of date.</summary>
     public int StripedCount => _svg.Elements().Count(shape => (string?)shape.Attribute("stroke-width") == "3.5");
 

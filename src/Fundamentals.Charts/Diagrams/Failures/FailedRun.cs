@@ -12,34 +12,38 @@ internal sealed class FailedRun
 
     private readonly ILookup<long, TraceEvent> _effects;
 
-    public FailedRun(Trace trace, string failure, Trace? calm)
+    public FailedRun(Trace trace, string failure, Harm? harm)
     {
         Trace = trace;
+        Harm = harm;
         Violation = trace.Failure is null ? trace.Invariants?.Violation ?? FindAssertion(failure) : null;
-        HarmStep = Violation is { Step: > 0 and var step } ? EventOf(step) : null;
-        End = Violation?.At ?? trace.Events.Select(happened => happened.At).LastOrDefault();
-        Events = [.. trace.Events.TakeWhile(IsUpToHarm)];
+        BreakingStep = Violation is { Step: > 0 and var step } ? EventOf(step) : null;
+
+        // An event that shows the damage can come after the step that broke the rule.
+        var marked = (harm?.Marks ?? []).Select(mark => EventOf(mark.EventId)).ToList();
+        var failedAt = Violation?.At ?? trace.Events.Select(happened => happened.At).LastOrDefault();
+        var lastStep = marked.Select(happened => happened.Id).Append(BreakingStep?.Id ?? long.MaxValue).Max();
+        End = marked.Select(happened => happened.At).Append(failedAt).Max();
+        Events = [.. trace.Events.TakeWhile(happened => IsUpTo(lastStep, happened))];
         Traffic = new(trace, lastId: Events.Count);
-        Calm = calm is null ? null : new(calm);
         Holdings = new(trace, colorOf: null);
         _effects = Events.ToLookup(happened => happened.Cause);
     }
 
     public Trace Trace { get; }
 
+    public Harm? Harm { get; }
+
     public Violation? Violation { get; }
 
     /// <summary>Gets the step that broke the rule. A rule about the ending has none.</summary>
-    public TraceEvent? HarmStep { get; }
+    public TraceEvent? BreakingStep { get; }
 
     public TimeSpan End { get; }
 
     public List<TraceEvent> Events { get; }
 
     public Traffic Traffic { get; }
-
-    /// <summary>Gets the same scenario's traffic without faults, if that run passes.</summary>
-    public Traffic? Calm { get; }
 
     public Holdings Holdings { get; }
 
@@ -71,12 +75,9 @@ internal sealed class FailedRun
     public List<Flight> PathTo(TraceEvent effect) =>
         [.. CausesOf(effect).Select(Traffic.FlightOf).OfType<Flight>().DistinctBy(flight => flight.Sent.Id)];
 
-    /// <summary>Lists the values that a node had held when a step began, oldest first.</summary>
-    public List<string?> ValuesBefore(TraceEvent step, string node) =>
-    [
-        .. Trace.States.TakeWhile(change => change.At <= step.At && change.Cause < step.Id)
-            .Where(change => change.Node == node).Select(change => Words.WholeState(change.State)),
-    ];
+    /// <summary>Says whether a message changed its receiver. If that shows no state, any but a poll may have.</summary>
+    public bool MayWrite(Flight flight) =>
+        Holdings.Has(flight.Message.To) ? Traffic.ChangesReceiver(flight) : !Traffic.IsIdle(flight);
 
     // A failed assertion leaves only the note that any exception does, so it's clear only if there are no others.
     private Violation? FindAssertion(string failure)
@@ -94,10 +95,10 @@ internal sealed class FailedRun
                 && note.StartsWith("throws ", StringComparison.Ordinal);
     }
 
-    private bool IsUpToHarm(TraceEvent happened)
+    private bool IsUpTo(long lastStep, TraceEvent happened)
     {
         var beginsStep = happened.Kind is TraceKind.Deliver or TraceKind.Timer or TraceKind.Timeout;
-        var isLaterStep = beginsStep && happened.Id > HarmStep?.Id;
+        var isLaterStep = beginsStep && happened.Id > lastStep;
         return happened.At <= End && !isLaterStep;
     }
 

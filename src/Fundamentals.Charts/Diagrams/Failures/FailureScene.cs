@@ -19,7 +19,7 @@ internal sealed class FailureScene
     private readonly HashSet<long> _decisive;
     private readonly Scene _whole;
 
-    public FailureScene(FailedRun run, List<Finding> findings, string verdict)
+    public FailureScene(FailedRun run, List<Finding> findings)
     {
         _run = run;
         _findings = findings;
@@ -28,7 +28,6 @@ internal sealed class FailureScene
         var ends = _relevance.Decisive.SelectMany(flight => new[] { flight.Message.From, flight.Message.To });
         var whole = Scene.Of(run.Trace.Where(happened => happened.Id <= run.Events.Count), new()
         {
-            Verdict = verdict,
             EndsAt = run.End,
             Involved = [.. findings.Select(finding => finding.Event.Node).Concat(ends).Intersect(run.Trace.Names)],
             Emphasize = _ => false,
@@ -36,6 +35,7 @@ internal sealed class FailureScene
             ExplainHarm = happened =>
                 findings.Find(finding => finding.IsHarm && finding.Event.Id == happened.Id)?.Text,
         });
+        whole = KeepNearestNotes(whole);
 
         // Around a partition, the scene has already put each side's lines together.
         var keepsOrder = run.Trace.Homes.Count > 0 && whole.Faults.Any(span => Barriers.IsBetweenNodes(span.Fault));
@@ -61,10 +61,8 @@ internal sealed class FailureScene
     private Scene With(int messages)
     {
         var labeled = _relevance.Ranked.Take(messages).ToList();
-        var steps = labeled.SelectMany(flight => new[] { flight.Sent.Id, flight.Sent.Cause, flight.End?.Id ?? 0 })
-            .Concat(_findings.Select(finding => finding.Event.Id)).ToHashSet();
         var hops = ChooseHops([.. labeled.Select(flight => flight.Sent.Id)]);
-        var scene = _whole with { Hops = hops, Remarks = ChooseNotes(steps) };
+        var scene = _whole with { Hops = hops, Remarks = [.. _whole.Remarks] };
         List<Callout> callouts = [];
         foreach (var finding in _findings)
         {
@@ -114,15 +112,24 @@ internal sealed class FailureScene
     private Hop Label(Hop hop)
     {
         var isDecisive = _decisive.Contains(hop.Flight.Sent.Id);
-        return hop with { IsEvidence = isDecisive, Label = _run.Traffic.Label(hop.Flight, namesRequest: isDecisive) };
+        return hop with
+        {
+            IsEvidence = isDecisive,
+            IsHarm = hop.Why is { IsHarm: true },
+            Label = _run.Traffic.Label(hop.Flight, namesRequest: isDecisive),
+        };
     }
 
-    private List<Remark> ChooseNotes(HashSet<long> steps)
+    // A periodic job repeats its notes until the run ends, long after the ones that matter.
+    private Scene KeepNearestNotes(Scene scene)
     {
-        return [.. _whole.Remarks.Where(remark => IsRelevant(_run.EventOf(remark.EventId))).TakeLast(MaxNotes)];
-
-        // A note's step is a delivery, a timer, or the timeout of a message.
-        bool IsRelevant(TraceEvent note) => note.Kind is TraceKind.Note
-            && (note.Cause == 0 || steps.Contains(note.Cause) || steps.Contains(_run.EventOf(note.Cause).Cause));
+        var notes = scene.Remarks.FindAll(remark => _run.EventOf(remark.EventId).Kind is TraceKind.Note);
+        var anchors = _findings.Select(finding => finding.Event.Id).DefaultIfEmpty(_run.Events.Count).ToList();
+        var nearest = notes.OrderBy(note => anchors.Min(id => Math.Abs(id - note.EventId)))
+            .DistinctBy(note => (note.Line, note.Text))
+            .Take(MaxNotes)
+            .OrderBy(note => note.EventId)
+            .ToList();
+        return scene with { Remarks = nearest, OmittedNotes = notes.Count - nearest.Count };
     }
 }

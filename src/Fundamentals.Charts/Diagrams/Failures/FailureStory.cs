@@ -14,20 +14,21 @@ internal static class FailureStory
     // About one caption that is far from its subject.
     private const double MaxMisfit = 40;
 
-    /// <summary>Draws the run, with the harm as its title.</summary>
+    /// <summary>Draws the run, with what went wrong as its title unless it follows a verdict.</summary>
     /// <param name="trace">The whole trace.</param>
     /// <param name="failure">What went wrong.</param>
     /// <param name="faults">The faults that it took.</param>
-    /// <param name="calm">The same scenario without faults and with its states, or null if that fails too.</param>
-    public static Diagram Draw(Trace trace, string failure, FaultSchedule faults, Trace? calm)
+    /// <param name="harm">The events to mark in red, or null for the step that broke a rule, if that's known.</param>
+    /// <param name="followsVerdict">Whether text above the picture has already given the damage and the rule.</param>
+    public static Diagram Draw(
+        Trace trace, string failure, FaultSchedule faults, Harm? harm = null, bool followsVerdict = false)
     {
-        var run = new FailedRun(trace, failure, calm);
-        var harm = Font.Clean(run.Violation?.What ?? trace.Failure ?? Gist(failure), MaxTitle).TrimEnd('.');
-        var title = TitleOf(harm, trace);
-        var lateStart = faults.Faults.FirstOrDefault(each => each.Fault.Kind is FaultKind.LateStart);
-        var findings = new FailureFindings(run, title, lateUser: lateStart?.Fault.Nodes[0]).Find();
-        var scene = new FailureScene(run, findings, Verdict(run, failure, faults)).Fit();
-        return new Drawing(scene, Arrange(scene)).Draw(title);
+        var run = new FailedRun(trace, failure, harm);
+        var scene = new FailureScene(run, new FailureFindings(run).Find()).Fit();
+        var drawing = new Drawing(scene, Arrange(scene));
+        return followsVerdict
+            ? drawing.Draw($"The run {Circumstances(faults)}", verdict: null)
+            : drawing.Draw(TitleOf(run, failure), new(Verdict(run, failure, faults), IsHarm: false));
     }
 
     // The sentences are either all beside their events or all below the picture, so that the eye needn't jump.
@@ -39,7 +40,7 @@ internal static class FailureStory
         return isClear ? inside : Spacing.Choose(scene with { ListsSentences = true }, axis);
     }
 
-    private static string Verdict(FailedRun run, string failure, FaultSchedule faults)
+    private static string Circumstances(FaultSchedule faults)
     {
         var lateStarts = faults.Faults.Select(each => each.Fault)
             .Where(fault => fault.Kind is FaultKind.LateStart).ToList();
@@ -50,10 +51,15 @@ internal static class FailureStory
             var several => $"with {several} faults",
         };
         var timing = lateStarts is [] ? "" : $", when {string.Join(" and ", lateStarts)} than the scenario says";
+        return count + timing;
+    }
+
+    private static string Verdict(FailedRun run, string failure, FaultSchedule faults)
+    {
         if (run.Violation is not null)
-            return $"Invariant broken {count}{timing}.";
+            return $"Invariant broken {Circumstances(faults)}.";
         var isInTitle = run.Trace.Failure is null && failure.Length <= MaxTitle;
-        return $"The run fails {count}{timing}.{(isInTitle ? "" : $" {failure}")}";
+        return $"The run fails {Circumstances(faults)}.{(isInTitle ? "" : $" {Font.Clean(failure, Finding.MaxLetters)}")}";
     }
 
     // A long failure is usually an exception inside others, and the innermost one's first sentence says the most.
@@ -61,11 +67,12 @@ internal static class FailureStory
         failure.Length <= MaxTitle ? failure : failure.Split("Exception: ")[^1].Split(". ")[0];
 
     // A node keeps the spelling that its line has, and a goal keeps its author's.
-    private static string TitleOf(string harm, Trace trace)
+    private static string TitleOf(FailedRun run, string failure)
     {
+        var harm = Font.Clean(run.Violation?.What ?? run.Trace.Failure ?? Gist(failure), MaxTitle).TrimEnd('.');
         if (harm.StartsWith('“') && harm.EndsWith(AtTheEnd, StringComparison.Ordinal))
             return $"At the end, {harm[..^AtTheEnd.Length]}";
-        var startsWithName = trace.Names.Any(name => harm.StartsWith($"{name} ", StringComparison.Ordinal));
+        var startsWithName = run.Trace.Names.Any(name => harm.StartsWith($"{name} ", StringComparison.Ordinal));
         return harm is [var first, .. var rest] && !startsWithName ? char.ToUpperInvariant(first) + rest : harm;
     }
 }

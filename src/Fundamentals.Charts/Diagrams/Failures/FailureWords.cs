@@ -20,7 +20,23 @@ internal static class FailureWords
     public static string ClockError(TimeSpan error) =>
         $"{Code.Words(error.Duration())} {(error < TimeSpan.Zero ? "behind" : "ahead")}";
 
-    /// <summary>Says that a node handles a message, and how that changes the node.</summary>
+    /// <summary>Says what a node or user does in a step.</summary>
+    public static string Doing(this FailedRun run, TraceEvent step)
+    {
+        var flight = run.Traffic.FlightOf(step);
+        if (step.Kind is TraceKind.Deliver && !run.Traffic.IsResponse(flight!))
+            return run.Handling(flight!);
+        var action = step.Kind switch
+        {
+            TraceKind.Deliver => $"gets {Quote(flight!)} from {flight!.Sender}",
+            TraceKind.Timeout => $"stops waiting for {Words.Name(step.Message!.To)}",
+            _ => $"runs its {Value($"{step.Detail}")} timer",
+        };
+        var change = run.ChangeBy(step) is { } words ? $", and {words}" : "";
+        return $"{Words.Name(step.Node)} {action}{change}";
+    }
+
+    /// <summary>Says that a node handles a message, and how that changes the node or what it answers.</summary>
     public static string Handling(this FailedRun run, Flight flight)
     {
         var isRepeat = run.Traffic.HandledBy(flight.Message.To)
@@ -28,7 +44,8 @@ internal static class FailureWords
             .Any(other => other.Sender == flight.Sender && other.Content == flight.Content);
         var message = isRepeat ? $"another {Quote(flight)} from {flight.Sender}" : Owned(flight);
         var change = run.ChangeBy(flight.Arrival) is { } words ? $", and {words}" : "";
-        return $"{flight.Receiver} handles {message}{change}";
+        var answer = run.Traffic.AnswerTo(flight) is { } read ? $", and answers {Quote(read)}" : "";
+        return $"{flight.Receiver} handles {message}{change}{answer}";
     }
 
     /// <summary>

@@ -9,5 +9,7 @@ namespace Fundamentals.Charts.Diagrams;
 /// <param name="Evidence">The other messages that it mentions, which must be in the picture too.</param>
 internal sealed record Finding(TraceEvent Event, string Text, params IReadOnlyList<Flight?> Evidence)
 {
+    public const int MaxLetters = 300;
+
     public bool IsHarm { get; init; }
 }

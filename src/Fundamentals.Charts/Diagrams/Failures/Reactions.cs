@@ -19,12 +19,10 @@ internal sealed class Reactions(FailedRun run, List<TraceEvent> causes)
         return timeouts.DistinctBy(timeout => timeout.Node).Select(ExplainTimeout).OfType<Finding>();
     }
 
-    /// <summary>
-    /// Finds a call of the work that a fault struck, which gets a different response when it is made again.
-    /// </summary>
+    /// <summary>Finds a call whose response a fault struck, and whose retry gets a different one.</summary>
     public Finding? ChangedResponse(List<Flight> struck)
     {
-        foreach (var request in struck.SelectMany(flight => run.PathTo(flight.Sent)))
+        foreach (var request in struck.Select(_traffic.RequestOf).OfType<Flight>())
         {
             var first = _traffic.ResponseTo(request);
             var retry = _traffic.Delivered.Find(flight =>

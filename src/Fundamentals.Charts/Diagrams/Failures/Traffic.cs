@@ -1,3 +1,4 @@
+using Fundamentals.Histories;
 using Fundamentals.Simulator;
 using Fundamentals.Tracing;
 
@@ -9,6 +10,10 @@ internal sealed class Traffic
     // An exchange that takes place more often than this, and changes nothing, is a poll or a heartbeat.
     private const int MaxRepeats = 2;
 
+    // What a handler that returns nothing responds with.
+    private const string Acknowledgment = "OK";
+
+    private readonly Trace _trace;
     private readonly long _lastId;
     private readonly Dictionary<long, Flight> _byEvent = [];
     private readonly Dictionary<long, Flight> _requests = []; // By the event that sent the response.
@@ -18,7 +23,7 @@ internal sealed class Traffic
 
     public Traffic(Trace trace, long lastId = long.MaxValue)
     {
-        Trace = trace;
+        _trace = trace;
         _lastId = lastId;
         _changes = [.. trace.States.Select(change => change.Cause)];
         All = [.. Flights.Of(trace).Where(flight => flight.Sent.Id <= lastId)];
@@ -27,8 +32,6 @@ internal sealed class Traffic
         PairCalls();
         FindIdle();
     }
-
-    public Trace Trace { get; }
 
     /// <summary>Gets the messages in the order in which they were sent.</summary>
     public List<Flight> All { get; }
@@ -46,6 +49,23 @@ internal sealed class Traffic
 
     public bool IsResponse(Flight flight) => _requests.ContainsKey(flight.Sent.Id);
 
+    /// <summary>Finds the data that a request was answered with on arrival, if it changed nothing.</summary>
+    public Flight? AnswerTo(Flight request) =>
+        ResponseTo(request) is { } response && IsRead(response) && response.Sent.Cause == request.Arrival.Id
+            ? response
+            : null;
+
+    /// <summary>Says whether a message returns data, rather than the result of a write or an error.</summary>
+    public bool IsRead(Flight flight)
+    {
+        if (flight.Message.Body is Acknowledgment or Refusal || flight.IsUnsent)
+            return false;
+
+        // A state machine's reply may have no request ID, so a message that goes straight back counts too.
+        var goesBack = flight.Message.Request == 0 && PromptOf(flight) is { Request: 0 };
+        return RequestOf(flight) is { } request ? !ChangesReceiver(request) : goesBack;
+    }
+
     public bool HasArrived(Flight flight) => flight.Arrived && flight.Arrival.Id <= _lastId;
 
     public bool ChangesReceiver(Flight flight) => HasArrived(flight) && _changes.Contains(flight.Arrival.Id);
@@ -55,6 +75,13 @@ internal sealed class Traffic
     /// <summary>Lists the requests and one-way messages that a node handled.</summary>
     public IEnumerable<Flight> HandledBy(string node) =>
         Delivered.Where(flight => flight.Message.To == node && !IsResponse(flight));
+
+    // The message that its sender was handling, if that came from its receiver.
+    private Message? PromptOf(Flight reply)
+    {
+        var handled = reply.Sent.Cause > 0 ? _trace.Events[(int)reply.Sent.Cause - 1].Message : null;
+        return handled?.From == reply.Message.To ? handled : null;
+    }
 
     private void IndexEvents()
     {

@@ -13,9 +13,8 @@ internal sealed class Drawing(Scene scene, Layout layout)
 
     public static string NameOf(string line) => Font.Name.Fit(line, 130);
 
-    public Diagram Draw(string title)
+    public Diagram Draw(string title, Explanation? verdict)
     {
-        var verdict = Callouts.Verdict(scene);
         var top = _canvas.Heading(title, SceneText.HowToRead(scene, layout), verdict) + 12;
         var (above, below) = (_rows.Top, _rows.Bottom);
         foreach (var box in layout.Captions.Select(caption => caption.Box).Concat(scene.Faults.SelectMany(_rows.BoxesOf)))

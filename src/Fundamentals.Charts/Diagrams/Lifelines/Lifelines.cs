@@ -40,7 +40,7 @@ public static class Lifelines
     {
         ArgumentNullException.ThrowIfNull(search);
         return search.Failure is { } failure
-            ? FailureStory.Draw(search.Trace, failure, search.Schedule, search.CalmTrace)
+            ? FailureStory.Draw(search.Trace, failure, search.Schedule)
             : Of(search.Trace, "The run without faults");
     }
 
@@ -74,7 +74,7 @@ public static class Lifelines
             var scene = whole.Shortened(limit);
             var axis = options.ToScale || limit == 1 ? TimeAxis.ToScale(scene) : TimeAxis.ByEvents(scene, []);
             if (axis.Fits)
-                return narration.Mark(new Drawing(scene, Spacing.Choose(scene, axis)).Draw(narration.Title));
+                return narration.Mark(new Drawing(scene, Spacing.Choose(scene, axis)).Draw(narration.Title, Callouts.Verdict(scene)));
         }
     }
 }

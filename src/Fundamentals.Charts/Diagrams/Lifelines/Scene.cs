@@ -25,6 +25,8 @@ internal sealed partial record Scene(
     /// <summary>Gets how many of the trace's messages aren't drawn.</summary>
     public int OmittedMessages { get; private init; }
 
+    public int OmittedNotes { get; init; }
+
     /// <summary>Gets a value indicating whether the run goes on after <see cref="To"/>.</summary>
     public bool IsCutShort { get; private init; }
 

@@ -44,6 +44,8 @@ internal static class SceneText
 
         if (scene.OmittedMessages > 0)
             yield return $"Not shown: {Numbers.Of(scene.OmittedMessages, "message")}.";
+        if (scene.OmittedNotes > 0)
+            yield return $"Not shown: {Numbers.Of(scene.OmittedNotes, "other note")}.";
         if (scene.StartsLate)
             yield return $"Not shown: the run before {Words.Time(scene.From)}.";
         if (scene.IsCutShort)

@@ -57,6 +57,7 @@ internal sealed class TimeAxis
             .. scene.Hops.Where(hop => !hop.IsRoutine).SelectMany(hop => (TimeSpan[])[hop.Sent, hop.Ended])
                 .Concat(scene.Faults.SelectMany(fault => (TimeSpan[])[fault.From, fault.To]))
                 .Concat(scene.Periods.SelectMany(period => (TimeSpan[])[period.From, period.To]))
+                .Concat(scene.Remarks.Select(remark => remark.At))
                 .Concat(needs.SelectMany(need => (TimeSpan[])[need.From, need.To]))
                 .Where(time => time > scene.From && time < scene.To)
                 .Append(scene.From).Append(scene.To).Distinct().Order(),

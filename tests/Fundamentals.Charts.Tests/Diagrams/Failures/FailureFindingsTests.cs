@@ -16,7 +16,8 @@ public sealed class FailureFindingsTests
         Assert.Equal("The card is charged twice", picture.Texts[0].Value);
         Assert.Contains("Fault: the response to “charge” is lost.", picture.Prose);
         Assert.Contains("shop stops waiting for “charge”, although bank got it, and sends it again.", picture.Prose);
-        Assert.Contains("Now the card is charged twice.", picture.Prose);
+        Assert.Equal(["bank handles another “charge” from shop, and answers “receipt 2”."], picture.RedSentences);
+        Assert.Single(picture.Texts, text => text.Value.Contains("twice", StringComparison.Ordinal));
     }
 
     [Fact]
@@ -70,53 +71,73 @@ public sealed class FailureFindingsTests
     }
 
     [Fact]
-    public void Draw_AWrongClock_ShowsWhereItIsReadAndTheWriteThatLoses()
+    public void Draw_AWrongClock_ShowsWhereItIsReadAndBlamesNoStep()
     {
         var picture = Draw(LastWriteWins, AtStart(Fault.Skew("api 1", 3.Seconds)));
 
         Assert.Contains("On “red”, api 1 reads its clock, which is 3 s ahead", picture.Prose);
-        Assert.Contains("db gets “Put(blue, At: 0:00:01.001)”, but keeps “red”.", picture.Prose);
+        Assert.Empty(picture.RedSentences);
     }
 
     [Fact]
-    public void Draw_HeartbeatsThatStop_SaysForHowLongAndLabelsOnlyTheLast()
+    public void Draw_HeartbeatsThatStop_MarksTheJobThatBreaksTheRule()
     {
         var picture = Draw(Failover, new ScheduledFault(Fault.Pause("primary"), 2.Seconds));
 
-        Assert.Contains("standby has had no “beat” from primary for 2,199 ms.", picture.Prose);
-        Assert.Single(picture.Texts, text => text.Value == "beat");
+        Assert.StartsWith("standby runs", Assert.Single(picture.RedSentences));
     }
 
     [Fact]
-    public void Draw_AWriteBetweenAJobsTwoReads_NamesAllThree()
+    public void Draw_AMarkOnAnyEvent_MakesOnlyThatRed()
     {
-        var picture = Draw(SkippedRow, AtStart(Fault.StartLate("Ann", 1050.Milliseconds)));
+        var schedule = new FaultSchedule(
+            AtStart(Fault.LoseMessage("bank", "shop")),
+            new(Fault.Partition(["Ann"], ["bank"]), 1.Seconds, 1.Seconds),
+            new(Fault.Crash("bank"), 3.Seconds, 1.Seconds));
+        var sim = Run(WithAJob, schedule);
 
-        Assert.Contains("db answers sync's “count” with “0”.", picture.Prose);
-        Assert.Contains("After that answer, db handles Ann's “add”", picture.Prose);
-        Assert.Contains("Then db answers sync's “cursor” with “1”.", picture.Prose);
-
-        static void SkippedRow(Simulation sim)
+        Assert.All(sim.Trace.Events, happened =>
         {
-            var rows = 0;
-            var copied = 0;
-            var cursor = 0;
-            sim.AddDurableService("db", db =>
-            {
-                db.Map("add", () => ++rows);
-                db.Map("count", () => rows);
-                db.Map("cursor", () => rows);
-                db.Show(() => rows);
-            });
-            sim.AddService("sync", sync => sync.Every(1.Seconds, async () =>
-            {
-                copied += await sync.Call<int>("db", "count") - cursor;
-                await sync.Delay(100.Milliseconds);
-                cursor = await sync.Call<int>("db", "cursor");
-            }));
-            sim.AddUser("Ann", ann => ann.Call("db", "add"));
-            sim.Eventually("every row is copied", () => copied == rows);
-            sim.RunFor(5.Seconds);
+            var harm = new Harm("Ann pays again.", new HarmMark(happened.Id, "Look here."));
+            var picture = new SvgLayout(FailureStory.Draw(sim.Trace, sim.Violation!, schedule, harm));
+            Assert.EndsWith("Look here.", Assert.Single(picture.RedSentences));
+            picture.AssertLegible($"{happened}");
+        });
+
+        static void WithAJob(Simulation sim)
+        {
+            sim.AddService("audit", app => app.Every(6.Seconds, () => app.Note("checks")));
+            DoubleCharge(sim);
+        }
+    }
+
+    [Fact]
+    public void Draw_AfterAVerdict_RepeatsNeitherTheDamageNorTheRule()
+    {
+        var schedule = new FaultSchedule(AtStart(Fault.LoseMessage("bank", "shop")));
+        var sim = Run(DoubleCharge, schedule);
+
+        var diagram = FailureStory.Draw(sim.Trace, sim.Violation!, schedule, new("Ann pays."), followsVerdict: true);
+
+        Assert.StartsWith("The run with one fault", diagram.AltText);
+        Assert.DoesNotMatch("twice|Ann pays|Invariant", diagram.Svg);
+    }
+
+    [Fact]
+    public void Draw_NotesOfAPeriodicJob_KeepsOneOfEachFromAroundTheFault()
+    {
+        var picture = Draw(Ticking, new ScheduledFault(Fault.Pause("db"), 2500.Milliseconds, 10.Milliseconds));
+
+        Assert.Single(picture.Texts, text => text.Value == "idle");
+        Assert.Single(picture.Texts, text => text.Value == "clears the flag");
+        Assert.Matches(@"Not shown: \d+ other notes", picture.Prose);
+
+        static void Ticking(Simulation sim)
+        {
+            var ticks = 0;
+            sim.AddService("db", db => db.Every(1.Seconds, () => db.Note(++ticks == 3 ? "clears the flag" : "idle")));
+            sim.Eventually("the cart is copied", () => false);
+            sim.RunFor(30.Seconds);
         }
     }
 
@@ -127,8 +148,7 @@ public sealed class FailureFindingsTests
         var schedule = new FaultSchedule(faults);
         var failed = Run(design, schedule);
         Assert.NotNull(failed.Violation);
-        var calm = Run(design, FaultSchedule.Empty);
-        var picture = new SvgLayout(FailureStory.Draw(failed.Trace, failed.Violation, schedule, calm.Trace));
+        var picture = new SvgLayout(FailureStory.Draw(failed.Trace, failed.Violation, schedule));
         picture.AssertLegible(failed.Violation);
         return picture;
     }
