@@ -21,5 +21,6 @@ internal static class SearchResult
     public static string Text(FaultSearch search) =>
         search.Failure is null ? $"{search}" : $"{search}\n\n{RunLog.Of(search)}\n\n{Draw(search)}\n\n{search.ToTest()}";
 
-    private static Diagram Draw(FaultSearch search) => Lifelines.Of(search);
+    private static Diagram Draw(FaultSearch search) =>
+        FailureStory.Draw(search.Trace, search.Failure!, search.Schedule, followsVerdict: true);
 }

@@ -16,8 +16,8 @@ internal static class SearchJudge
         List<(SearchRun Before, SearchRun After)> runs = [];
         foreach (var trial in SearchTrial.All)
         {
-            var after = SearchRun.Of(trial, repaired, watch);
             var before = SearchRun.Of(trial, original, watch);
+            var after = SearchRun.Of(trial, repaired, watch);
             if (FindProblem(after) is { } problem)
             {
                 var expected = $"serves {trial.RequiredPercent}% or more and recovers within {MaxRecoverySeconds} s";
@@ -50,7 +50,7 @@ internal static class SearchJudge
     }
 
     private static string Explain(SearchRun run, TimeSpan since) => run.Error is { } error
-        ? $"Your handler {error}."
+        ? $"{error}"
         : run.Losses.Where(loss => loss.ArrivedAt >= since).CountBy(CauseOf).MaxBy(cause => cause.Value).Key;
 
     private static string CauseOf(SearchRun.Loss loss) => loss switch

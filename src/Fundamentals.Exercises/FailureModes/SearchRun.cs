@@ -38,11 +38,8 @@ internal sealed class SearchRun
     /// <summary>Gets whether the server responded with OK but without the database's results.</summary>
     public bool HasSkippedWork { get; private set; }
 
-    /// <summary>Gets the note about the server's first unhandled exception, such as "throws X", or null.</summary>
-    public string? Error => _sim.Trace.Events
-        .Where(happened => happened.Kind is TraceKind.Note)
-        .Select(note => $"{note.Detail}")
-        .FirstOrDefault(note => note.StartsWith("throws ", StringComparison.Ordinal));
+    /// <summary>Gets the server's first unhandled exception, or null.</summary>
+    public ThrownError? Error => _sim.Trace.FirstError;
 
     public int ServedPercent => 100 * (_customers - Losses.Count) / _customers;
 

@@ -10,13 +10,18 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     where TDesign : notnull
 {
     private const int CalmSeeds = 30;
+    private const string Unrepeatable =
+        "A run failed, but passed when it was repeated. Use only the simulation's time and randomness.";
+
+    // Every check begins without faults, but a measurement may run the original design first.
+    private const int RunsBeforeFaults = 2;
 
     private Simulation? _current;
     private long _runs;
 
     // A check repeats whatever the design prints a thousand times, so it shows the prints of only one run.
     private PrintedText _printed = new();
-    private string? _firstPrints;
+    private string? _calmPrints;
 
     // The scenario that is being searched. The last one also prices a repair.
     private Action<Shoppers, TDesign>? _scenario;
@@ -109,14 +114,16 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
         var measurement = exercise.Measure?.Invoke(design, Watch) ?? new();
         if (measurement.Shortfall is not { } shortfall)
             return Pass(design, searchedRuns, measurement);
-        return exercise.Wrong(shortfall.Message) with
+        var result = exercise.Wrong(shortfall.Message) with
         {
             Tried = shortfall.Tried,
             Expected = shortfall.Expected,
             Got = shortfall.Got,
             Diagram = measurement.Diagram,
             Chart = measurement.Chart,
+            Printed = _printed.Summarize(),
         };
+        return measurement.Replay?.Explain(result, isCalm: false) ?? result;
     }
 
     private CheckResult Pass(TDesign design, long searchedRuns, Measurement measurement)
@@ -132,7 +139,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
         {
             Costs = costs.Count > 0 ? [["When", "With your repair", "Before"], .. costs] : null,
             Chart = measurement.Chart,
-            Printed = _firstPrints,
+            Printed = _calmPrints,
         };
     }
 
@@ -140,25 +147,26 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     {
         var run = Prepare(seed, faults);
         var sim = run.Simulation;
-        var logged = new LoggedRun(sim, () => Play(design, run));
+        var logged = new LoggedRun(record =>
+        {
+            record(sim);
+            Play(design, run);
+            return sim.Violation is null ? null : run.FindHarm();
+        });
         var isCalm = faults.Faults.Count == 0;
         var tried = isCalm ? "no fault" : string.Join('\n', faults.Faults.Select(Describe));
         if (logged.HasEndedEarly || sim.Violation is null)
-            return exercise.Wrong($"{logged.Error}") with { Tried = tried, Log = logged.View(harm: null), Printed = logged.Printed };
+            return logged.Explain(exercise.Wrong(logged.Error is null ? Unrepeatable : "") with { Tried = tried }, isCalm);
 
-        var harm = run.FindHarm();
         var verdict = $"Invariant broken: {sim.Violation}.";
-        var message = isCalm ? Join(logged.Error, harm?.Sentence, verdict) : Join(harm?.Sentence, verdict, logged.Error);
-        return exercise.Wrong(message) with
+        var result = exercise.Wrong(verdict) with
         {
             Tried = tried,
             Expected = exercise.Promise,
             Got = run.Outcome(),
-            Harm = harm,
-            Log = logged.View(harm),
-            Printed = logged.Printed,
-            Diagram = FailureStory.Draw(sim.Trace, verdict, faults, null),
+            Diagram = FailureStory.Draw(sim.Trace, verdict, faults, logged.Harm, followsVerdict: true),
         };
+        return logged.Explain(result, isCalm);
     }
 
     private Func<FaultSchedule, Shoppers> StoryOf(TDesign design) => faults => Run(design, seed: 1, faults);
@@ -184,8 +192,8 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
 
     private void Watch(Simulation sim)
     {
-        if (_runs == 1)
-            _firstPrints = _printed.Summarize();
+        if (_runs is > 0 and <= RunsBeforeFaults)
+            _calmPrints ??= _printed.Summarize();
         _printed = new PrintedText();
         _current = sim;
         _runs++;

@@ -1,45 +1,72 @@
 using Fundamentals.Charts.Diagrams;
+using Fundamentals.Histories;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Repairs;
 
-/// <summary>One run of a design with its log, its prints and any exception that ended it.</summary>
+/// <summary>The replay of a failing run, with its log, its prints and its exception.</summary>
 internal sealed class LoggedRun
 {
-    private readonly RunLog _log;
+    private readonly PrintedText _printed = new();
+    private Simulation _sim = null!;
+    private RunLog _log = null!;
 
-    /// <summary>Runs a new simulation with the given action.</summary>
-    public LoggedRun(Simulation sim, Action run)
+    /// <param name="replay">
+    /// Passes a new simulation to its argument, runs it, and returns the damage if that is known.
+    /// </param>
+    public LoggedRun(Func<Action<Simulation>, Harm?> replay)
     {
-        sim.RecordState();
-        _log = RunLog.Record(sim);
-        var printed = new PrintedText();
         try
         {
-            using (ConsoleTap.Divert(printed.Add))
-                run();
+            using (ConsoleTap.Divert(_printed.Add))
+                Harm = replay(Record);
+            Error = _sim.Trace.FirstError is { } thrown ? $"{thrown}{DescribeResponseTo(thrown)}" : null;
         }
         catch (SimulationException error) when (IsFromDesign(error))
         {
             HasEndedEarly = true;
             Error = $"{new ThrownError(_log.LastNode, error.InnerException!)}";
         }
-
-        Error ??= sim.Trace.FirstError?.ToString();
-        Printed = printed.Summarize();
     }
+
+    public Harm? Harm { get; }
 
     /// <summary>Gets whether an exception in a startup or in a customer's code has ended the run.</summary>
     public bool HasEndedEarly { get; }
 
-    /// <summary>Gets a sentence about that exception, or else about a service's first one, or null.</summary>
+    /// <summary>Gets what to say about that exception, or else about a service's first one, or null.</summary>
     public string? Error { get; }
-
-    public string? Printed { get; }
 
     /// <summary>Says whether the design threw, instead of being a stub or doing what the simulator can't run.</summary>
     public static bool IsFromDesign(SimulationException error) =>
-        error.InnerException is not (null or SimulationException or NotSolvedException or NotImplementedException);
+        error is { IsMistake: false } and not (LeftSimulationException or DeadlockException)
+        && error.InnerException is not (null or SimulationException or NotSolvedException or NotImplementedException);
 
-    public LogView View(Harm? harm) => _log.View([.. (harm?.Marks ?? []).Select(mark => (mark.EventId, mark.Text))]);
+    /// <summary>Adds what this run shows to a verdict. Without a fault, an exception is the likelier news, so it leads.</summary>
+    public CheckResult Explain(CheckResult verdict, bool isCalm)
+    {
+        string?[] sentences = isCalm ? [Error, Harm?.Sentence, verdict.Message] : [Harm?.Sentence, verdict.Message, Error];
+        return verdict with
+        {
+            Message = string.Join(' ', sentences.Where(sentence => !string.IsNullOrEmpty(sentence))),
+            Harm = Harm,
+            Log = _log.View([.. (Harm?.Marks ?? []).Select(mark => (mark.EventId, mark.Text))]),
+            Printed = _printed.Summarize(),
+        };
+    }
+
+    private void Record(Simulation sim)
+    {
+        _sim = sim;
+        sim.RecordState();
+        _log = RunLog.Record(sim);
+    }
+
+    // Readers try to catch the original type in the caller.
+    private string DescribeResponseTo(ThrownError thrown)
+    {
+        var response = _sim.Trace.Events.Select(happened => happened.Message).FirstOrDefault(message =>
+            message is { Body: Refusal refusal } && message.From == thrown.Node && refusal.Reason == thrown.Error.Message);
+        return response is null ? "" : $" A caller sees that as an {nameof(UnavailableException)}.";
+    }
 }

@@ -14,6 +14,9 @@ internal sealed record Measurement
     /// <summary>Gets a picture of the run that falls short, or null.</summary>
     public Diagram? Diagram { get; init; }
 
+    /// <summary>Gets that run once more with its log, or null if no single request shows the shortfall.</summary>
+    public LoggedRun? Replay { get; init; }
+
     /// <summary>Gets a chart of the design before and after the repair, or null.</summary>
     public Picture? Chart { get; init; }
 }

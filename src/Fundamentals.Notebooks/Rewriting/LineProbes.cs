@@ -15,6 +15,9 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
 
     private readonly AssignedVariables _variables = new(root);
 
+    // A pointer can't be a type argument, and syntax doesn't say which variables are pointers.
+    private readonly bool _isUnsafe = root.DescendantTokens().Any(token => token.IsKind(SyntaxKind.UnsafeKeyword));
+
     /// <summary>Says whether a warning is only about the <c>else</c> that an <c>if</c> on a constant has gained.</summary>
     public static bool IsAboutProbe(Diagnostic warning) =>
         warning is { Id: "CS0162", Location: { SourceTree: { } tree } location }
@@ -88,7 +91,7 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
         $"{Type}.Branch({Site(test, variable: "")},{(isTaken ? "true" : "false")});{Values(test)}";
 
     private string Values(SyntaxNode node) =>
-        string.Concat(_variables.Of(node).Select(name => $"{Type}.Value({Site(node, name)},{name});"));
+        _isUnsafe ? "" : string.Concat(_variables.Of(node).Select(name => $"{Type}.Value({Site(node, name)},{name});"));
 
     private int Site(SyntaxNode node, string? variable) => LineProbe.Register(source, node.Span, variable);
 }

@@ -22,6 +22,13 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
     /// <summary>How the name of every class starts that a part of a cell becomes. Serializers want it to be a name of C#.</summary>
     public const string ClassPrefix = "Submission_";
 
+    /// <summary>The ID of the warning for a valid cell that had to be compiled without its probes or checks.</summary>
+    public const string RewritingWarning = "CELL001";
+
+    private const string LostProbes = "This cell runs, but a log can't show its lines.";
+    private const string LostChecks =
+        "This cell runs, but a log can't show its lines, and stopping an endless loop or recursion may need a restart.";
+
     // The name under which every cell's assembly starts.
     private const string AssemblyPrefix = "Cells-";
 
@@ -42,9 +49,6 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
 
     /// <summary>Gets the names of the members with <see cref="DiscardedResults"/>, if the libraries are fixed.</summary>
     public string[]? DisplayedMembers { get; init; }
-
-    /// <summary>Gets the errors that have cost a valid cell its probes or some of its checks.</summary>
-    public List<string> FailedRewrites { get; } = [];
 
     /// <summary>Tells whether an assembly is what a cell was compiled to.</summary>
     public static bool IsCell(Assembly? assembly) => assembly?.FullName?.StartsWith(AssemblyPrefix, StringComparison.Ordinal) == true;
@@ -157,7 +161,7 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
         using var image = new MemoryStream();
         using var symbols = new MemoryStream();
         var source = new CellSource(origin);
-        var (compilation, emitted, checks) =
+        var (compilation, emitted, checks, loss) =
             Emit(number, plain, model, source, References(part), image, symbols, cancellationToken);
         if (origin.Steps.Count < MaxSteps
             && MovedNamespaces.Follow(plain.GetCompilationUnitRoot(cancellationToken), compilation.GlobalNamespace) is { } moved)
@@ -173,6 +177,8 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
             .Where(d => d.Severity == DiagnosticSeverity.Warning && !Unimportant.Contains(d.Id))
             .Where(warning => !LineProbes.IsAboutProbe(warning))
             .Select(origin.Then(checks).Trace).ToList();
+        if (loss is not null)
+            warnings.Add(new CellDiagnostic(RewritingWarning, loss, part.Path, Line: 0, Column: 0, Width: 1, Text: ""));
         SemanticModel Meaning(string code)
         {
             var tree = Parse(code, part.Path);
@@ -225,12 +231,13 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
 
     // If the rewritten cell doesn't compile, this leaves out the probes, then the checks that need types, and then all
     // checks. The last attempt also shows where the code itself is wrong.
-    private (CSharpCompilation Compilation, EmitResult Result, TextEdits Checks) Emit(
+    private (CSharpCompilation Compilation, EmitResult Result, TextEdits Checks, string? Loss) Emit(
         int number, SyntaxTree plain, Lazy<SemanticModel> meaning, CellSource source,
         IReadOnlyList<MetadataReference> references, MemoryStream image, MemoryStream symbols,
         CancellationToken cancellationToken)
     {
         ImmutableArray<InstrumentationKind> probing = CellChecks.NeedsProbing(plain) ? [InstrumentationKind.StackOverflowProbing] : [];
+        string? loss = null;
         if (!plain.GetDiagnostics(cancellationToken).Any(d => d.Severity == DiagnosticSeverity.Error))
         {
             var allProbes = new LineProbes(plain.GetRoot(cancellationToken), source);
@@ -243,15 +250,15 @@ internal sealed class ScriptChain(SessionReferences references, SourceReferenceR
                 var compilation = Compilation(number, Parse(checks.Apply(plain.ToString()), plain.FilePath), references);
                 var emitted = Emit(compilation);
                 if (emitted.Success)
-                    return (compilation, emitted, checks);
+                    return (compilation, emitted, checks, loss);
                 if (meaning.IsValueCreated ? HasErrors(meaning.Value.Compilation) : HasErrors(Compilation(number, plain, references)))
                     break;
-                FailedRewrites.Add($"{emitted.Diagnostics.FirstOrDefault(d => d.Severity == DiagnosticSeverity.Error)}");
+                loss = probes is null ? LostChecks : LostProbes;
             }
         }
 
         var unchanged = Compilation(number, plain, references);
-        return (unchanged, Emit(unchanged), new TextEdits());
+        return (unchanged, Emit(unchanged), new TextEdits(), loss);
 
         EmitResult Emit(CSharpCompilation compilation)
         {
