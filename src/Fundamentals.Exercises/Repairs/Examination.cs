@@ -13,15 +13,15 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     private const string Unrepeatable =
         "A run failed, but passed when it was repeated. Use only the simulation's time and randomness.";
 
-    // Every check begins without faults, but a measurement may run the original design first.
-    private const int RunsBeforeFaults = 2;
+    // A pass shows what the design printed in its first run, which may follow one of the original design.
+    private const int OpeningRuns = 2;
 
     private Simulation? _current;
     private long _runs;
 
     // A check repeats whatever the design prints a thousand times, so it shows the prints of only one run.
     private PrintedText _printed = new();
-    private string? _calmPrints;
+    private string? _firstPrints;
 
     // The scenario that is being searched. The last one also prices a repair.
     private Action<Shoppers, TDesign>? _scenario;
@@ -139,7 +139,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
         {
             Costs = costs.Count > 0 ? [["When", "With your repair", "Before"], .. costs] : null,
             Chart = measurement.Chart,
-            Printed = _calmPrints,
+            Printed = _firstPrints,
         };
     }
 
@@ -192,8 +192,8 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
 
     private void Watch(Simulation sim)
     {
-        if (_runs is > 0 and <= RunsBeforeFaults)
-            _calmPrints ??= _printed.Summarize();
+        if (_runs is > 0 and <= OpeningRuns)
+            _firstPrints ??= _printed.Summarize();
         _printed = new PrintedText();
         _current = sim;
         _runs++;

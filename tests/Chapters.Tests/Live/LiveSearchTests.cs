@@ -32,4 +32,24 @@ public sealed class LiveSearchTests(LiveEngine engine)
         Assert.Contains(expected, WebUtility.HtmlDecode(await page.LastOutputsAsync()));
         await page.CloseAsync();
     }
+
+    // The browser's runtime has stack traces of its own, and its lambdas get no checks.
+    [Fact]
+    public async Task Log_OfAStagedRun_SaysTheSameAsOnADesktop()
+    {
+        var page = await engine.OpenAsync();
+        using var session = new CSharpSession(new() { WorkingDirectory = Book.FolderOf("17-design.ipynb") });
+        var scenario = $"{RunLogInCellsTests.Helper}\n{RunLogInCellsTests.StagedRace}";
+        var expected = "";
+
+        foreach (var cell in (string[])["#!import \"setup.csx\"", scenario, "Console.Write(log);"])
+        {
+            expected = await session.TextOfAsync(cell);
+            Assert.True((await page.RunAsync(cell)).Ok, await page.LastOutputsAsync());
+        }
+
+        Assert.Contains("the crash ends this await", expected);
+        Assert.Contains(expected, WebUtility.HtmlDecode(await page.LastOutputsAsync()));
+        await page.CloseAsync();
+    }
 }

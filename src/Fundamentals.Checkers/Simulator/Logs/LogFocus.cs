@@ -52,7 +52,7 @@ internal sealed class LogFocus
     {
         List<int> damage = [.. Find(row => row.Has(FactKind.Harm)), .. Find(row => row.Has(FactKind.Exception)).Take(1)];
         if (damage.Count == 0)
-            damage.Add(FindEnd());
+            damage.AddRange(FindEnd());
         var faults = Find(row => row.IsFault).Take(MaxFaults).ToList();
         var distances = Measure([.. damage.Select(row => (row, 0)), .. faults.Select(row => (row, FaultHandicap))]);
         var nearest = Enumerable.Range(0, _rows.Count)
@@ -62,9 +62,8 @@ internal sealed class LogFocus
         return [.. damage.Concat(faults).Concat(outputs).Concat(nearest).Distinct()];
     }
 
-    // A run that waits for a goal ends with idle jobs, long after anything has changed.
-    private int FindEnd() =>
-        Find(row => row.Has(FactKind.Change) || row.Flow.Root.Label == "").LastOrDefault(_rows.Count - 1);
+    // A run that waits for a goal ends with idle jobs, long after its last change.
+    private IEnumerable<int> FindEnd() => Find(row => row.Has(FactKind.Change)).TakeLast(1).Append(_rows.Count - 1);
 
     private IEnumerable<int> Find(Func<LogRow, bool> matches) =>
         Enumerable.Range(0, _rows.Count).Where(index => matches(_rows[index]));
