@@ -18,7 +18,11 @@ internal static class PriceCacheLoad
         var tried = $"{Pages} pages and a new price for every {PagesPerPrice}. Server A restarts before the second";
         var (shop, violation) = Run(design, watch);
         if (violation is not null)
-            return new() { Shortfall = new($"Invariant broken: {violation}.", tried, "current prices", violation) };
+        {
+            var got = shop.StalePage ?? violation;
+            return new() { Shortfall = new($"Invariant broken: {violation}.", tried, "current prices", got) };
+        }
+
         if (shop.Queries > MaxQueries)
         {
             var overload = new Shortfall(
@@ -42,7 +46,7 @@ internal static class PriceCacheLoad
         watch(sim);
         var shoppers = new Shoppers(sim);
         var shop = new PriceCacheShop(shoppers, design);
-        sim.AddUser("customers", async user =>
+        sim.AddUser("a customer", async user =>
         {
             for (var page = 0; page < Pages; page++)
             {

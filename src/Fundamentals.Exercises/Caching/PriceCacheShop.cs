@@ -7,6 +7,7 @@ namespace Fundamentals.Exercises;
 internal sealed class PriceCacheShop
 {
     public const string ServerA = "Server A", ServerB = "Server B", Database = "Database", Redis = "Redis";
+    public const string MayasSave = "Maya's save";
 
     private static readonly TimeSpan RequestTimeout = 10.Seconds;
 
@@ -14,7 +15,6 @@ internal sealed class PriceCacheShop
     private readonly List<int> _prices = [20];
     private readonly Shoppers _shoppers;
     private int _oldestAllowed;
-    private string? _stalePage;
     private bool _lostChange;
 
     public PriceCacheShop(Shoppers shoppers, Action<Service> webServer)
@@ -25,10 +25,19 @@ internal sealed class PriceCacheShop
         sim.AddDurableService(Database, PriceTable);
         sim.AddService(ServerA, webServer);
         sim.AddService(Redis, VersionStore);
-        sim.Never("a page shows the old price after Maya's save", () => _stalePage is not null);
-        sim.Never("Maya's save returns before the database has it", () => _lostChange);
-        shoppers.Outcome = () => _stalePage ?? sim.Outcome;
+        shoppers.Never(
+            "a page shows the old price after Maya's save",
+            () => StalePage is not null,
+            () => PriceCacheHarm.FindStalePage(shoppers, _prices[_oldestAllowed]));
+        shoppers.Never(
+            "Maya's save returns before the database has it",
+            () => _lostChange,
+            () => PriceCacheHarm.FindLostChange(shoppers, Row.Euros));
+        shoppers.Outcome = () => StalePage ?? sim.Outcome;
     }
+
+    /// <summary>Gets a description of the first page with an outdated price, or null.</summary>
+    public string? StalePage { get; private set; }
 
     public int Queries { get; private set; }
 
@@ -45,13 +54,13 @@ internal sealed class PriceCacheShop
             return user.Call<PriceRow>(server, new GetPrice(), RequestTimeout);
         });
         if (_prices.LastIndexOf(shown.Euros) < oldestAllowed)
-            _stalePage ??= $"{user.Name}'s {what} shows {shown.Euros} EUR instead of {_prices[oldestAllowed]} EUR";
+            StalePage ??= $"{user.Name}'s {what} shows {shown.Euros} EUR instead of {_prices[oldestAllowed]} EUR";
         return $"sees {shown.Euros} EUR";
     }
 
     public async Task<string> ChangePrice(Client user, string server, int euros)
     {
-        await _shoppers.Insist(user, "Maya's save", () => user.Call(server, new SetPrice(euros), RequestTimeout));
+        await _shoppers.Insist(user, MayasSave, () => user.Call(server, new SetPrice(euros), RequestTimeout));
         _lostChange |= !_prices.Contains(euros);
         _oldestAllowed = Math.Max(_oldestAllowed, _prices.IndexOf(euros));
         return $"saves {euros} EUR";

@@ -1,4 +1,5 @@
 using Fundamentals.Charts;
+using Fundamentals.Charts.Diagrams;
 using Fundamentals.Exercises.Checking;
 using Fundamentals.Exercises.Repairs;
 using Fundamentals.Faults;
@@ -149,8 +150,11 @@ internal static class HeartbeatStore
                 AddBuyer(buyer, random.Pick(Cities), startMs: 450 + random.Next(spreadMs));
         }
 
-        sim.Never(SoldTwice, () => tickets > 1);
-        sim.Eventually("a buyer gets the seat", () => tickets > 0);
+        shoppers.Never(SoldTwice, () => tickets > 1, () => FindDoubleSale(shoppers));
+        shoppers.Eventually(
+            "a buyer gets the seat",
+            () => tickets > 0,
+            () => FindUnsoldSeat(shoppers));
         shoppers.Run();
 
         void AddBuyer(string name, string city, int startMs)
@@ -164,6 +168,18 @@ internal static class HeartbeatStore
             sim.Network.Connect(name, city, new() { Latency = 2.Milliseconds });
         }
     }
+
+    private static Harm FindDoubleSale(Shoppers shoppers) =>
+        Evidence.HarmOf($"{NameBuyers(shoppers)} each got a ticket for the one seat.", MarkResults(shoppers));
+
+    private static Harm FindUnsoldSeat(Shoppers shoppers) =>
+        Evidence.HarmOf($"{NameBuyers(shoppers)} heard “Sold out”, but nobody got a ticket.", MarkResults(shoppers));
+
+    private static string NameBuyers(Shoppers shoppers) =>
+        string.Join(" and ", shoppers.Served.Select(wait => $"{wait.Client.Name} in {wait.Client.Home}"));
+
+    private static IEnumerable<HarmMark?> MarkResults(Shoppers shoppers) => shoppers.Served.Select(wait =>
+        shoppers.Simulation.Trace.MarkResult(wait, $"{wait.Client.Name} {wait.Client.Result}"));
 
     private static string? ExplainSurvival(Simulation sim) =>
         sim.Clients.FirstOrDefault(buyer => buyer.Result != GetsTicket) switch

@@ -1,4 +1,5 @@
 using Fundamentals.Charts;
+using Fundamentals.Charts.Diagrams;
 using Fundamentals.Exercises.Checking;
 using Fundamentals.Exercises.Repairs;
 using Fundamentals.Faults;
@@ -132,9 +133,14 @@ internal static class StickySession
             shown = await shoppers.Insist(app, "her reload", () => design.Load(app, cookies));
             return $"sees {shown}";
         });
-        sim.Never(Vanishes, () => shown != address);
+        shoppers.Never(Vanishes, () => shown != address, () => FindStaleReload(shoppers, address, shown));
         shoppers.Run();
     }
+
+    private static Harm FindStaleReload(Shoppers shoppers, string saved, string shown) => Evidence.HarmOf(
+        $"Ann saved “{saved}”, and her reload showed “{shown}”.",
+        shoppers.Simulation.Trace.MarkResult(shoppers.Served[0], $"Ann's save of “{saved}” succeeds"),
+        shoppers.Simulation.Trace.MarkResult(shoppers.Served[^1], $"Ann sees “{shown}”"));
 
     private static string? FindMissedGoal(Func<FaultSchedule, Shoppers> run)
     {

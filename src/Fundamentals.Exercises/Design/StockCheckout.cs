@@ -47,7 +47,9 @@ internal static class StockCheckout
     private static void RunOrder(Shoppers shoppers, Action<Service> shop, bool isApproved)
     {
         var sim = shoppers.Simulation;
-        var books = new Books(isApproved, isInStock: shoppers.IsStory || shoppers.Random.Chance(0.7));
+        var isInStock = shoppers.IsStory || shoppers.Random.Chance(0.7);
+        var books = new Books(shoppers.Changes, isApproved, isInStock);
+        var harm = new StockCheckoutHarm(shoppers, books);
         shoppers.SetLatency(50.Milliseconds);
         sim.AddService("Shop", shop);
         sim.AddDurableService("Ledger", books.Ledger);
@@ -61,46 +63,55 @@ internal static class StockCheckout
             await ann.Delay(1.Seconds);
             return "";
         });
-        sim.Never("Ann is charged twice", () => books.Charges > 1);
-        sim.Never("a canceled order is charged", () => books is { Order: OrderState.Canceled, Charges: > 0 });
-        sim.Never("a paid order lacks its charge or copy", () => books is { Order: OrderState.Paid, AreSettled: false });
-        sim.Eventually("the ledger, the provider and the stock agree", () => books.AreSettled);
+        shoppers.Never("Ann is charged twice", () => books.Charges > 1, harm.FindDoubleCharge);
+        shoppers.Never(
+            "a canceled order is charged",
+            () => books is { Order: OrderState.Canceled, Charges: > 0 },
+            harm.FindMismatch);
+        shoppers.Never(
+            "a paid order lacks its charge or copy",
+            () => books is { Order: OrderState.Paid, AreSettled: false },
+            harm.FindMismatch);
+        shoppers.Eventually("the ledger, the provider and the stock agree", () => books.AreSettled, harm.FindMismatch);
         if (!shoppers.HasFaults)
-            sim.Eventually("a good order is paid", () => books.Order is OrderState.Paid || !books.CanSell);
+            shoppers.Eventually("a good order is paid", () => !books.HasMissedSale, harm.FindMissedSale);
         shoppers.Outcome = books.ToString;
         shoppers.Run(aftermath: 4.Seconds, isSettled: () => books.AreSettled);
     }
 
     /// <summary>The three systems around the shop. Each remembers its decision about the one order.</summary>
-    private sealed class Books(bool isApproved, bool isInStock)
+    internal sealed class Books(Changes changes, bool isApproved, bool isInStock)
     {
         private readonly HashSet<string> _keys = [];
-        private string _copy = isInStock ? "on the shelf" : "sold out";
+
+        public string Copy { get; private set; } = isInStock ? "on the shelf" : "sold out";
 
         public OrderState? Order { get; private set; }
 
         public int Charges => isApproved ? _keys.Count : 0;
 
-        public bool CanSell => isApproved && isInStock;
+        public bool IsReserved => Copy is "reserved";
+
+        public bool HasMissedSale => isApproved && isInStock && Order is not OrderState.Paid;
 
         public bool AreSettled =>
-            (Order, Charges, _copy is "reserved") is (OrderState.Paid, 1, true) or (null or OrderState.Canceled, 0, false);
+            (Order, Charges, IsReserved) is (OrderState.Paid, 1, true) or (null or OrderState.Canceled, 0, false);
 
         public override string ToString() => $"card: {(isApproved ? "good" : "declined")}, "
-            + $"order: {Order?.ToString() ?? "none"}, charges: {Charges}, copy: {_copy}";
+            + $"order: {Order?.ToString() ?? "none"}, charges: {Charges}, copy: {Copy}";
 
         public void Ledger(Service db)
         {
             db.Map((OrderState next) => Order = Order is null or OrderState.Pending ? next : Order);
             db.Map("pending?", () => Order is OrderState.Pending);
-            db.Show(() => Order?.ToString() ?? "no order");
+            changes.Show(db, () => Order?.ToString() ?? "no order");
         }
 
         public void Stock(Service db)
         {
-            db.Map("reserve", () => (_copy = _copy is "on the shelf" ? "reserved" : _copy) is "reserved");
-            db.Map("release", () => { _copy = "released"; });
-            db.Show(() => _copy);
+            db.Map("reserve", () => (Copy = Copy is "on the shelf" ? "reserved" : Copy) is "reserved");
+            db.Map("release", () => { Copy = "released"; });
+            changes.Show(db, () => Copy);
         }
 
         public void Provider(Service app)
@@ -111,7 +122,7 @@ internal static class StockCheckout
                 return isApproved;
             });
             app.Map("charged?", () => Charges > 0);
-            app.Show(() => $"charges: {Charges}");
+            changes.Show(app, () => $"charges: {Charges}");
         }
     }
 }

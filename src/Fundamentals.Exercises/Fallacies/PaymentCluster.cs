@@ -13,7 +13,9 @@ namespace Fundamentals.Exercises;
 /// <summary>Two payment servers that keep their idempotency keys in memory, and copy them to each other.</summary>
 internal static class PaymentCluster
 {
-    private const string First = "pay-1", Second = "pay-2", LedgerName = "ledger", AnnsOrder = "order 7";
+    public const string LedgerName = "ledger";
+
+    private const string First = "pay-1", Second = "pay-2", AnnsOrder = "order 7";
 
     public static Design Original => (PayOrder, PaymentServer, Ledger);
 
@@ -82,14 +84,14 @@ internal static class PaymentCluster
 
     private static void Ledger(Service db, List<string> charges) => db.Map((AddCharge charge) => charges.Add(charge.Key));
 
-    private static List<string> Deploy(Simulation sim, Design design)
+    private static List<string> Deploy(Simulation sim, Changes changes, Design design)
     {
         var charges = new List<string>();
         sim.AddService(First, design.Server);
         sim.AddService(Second, design.Server);
         sim.AddDurableService(LedgerName, db =>
         {
-            db.Show(() => $"charges: {charges.Count}");
+            changes.Show(db, () => $"charges: {charges.Count}");
             design.Ledger(db, charges);
         });
         foreach (var server in (string[])[First, Second])
@@ -100,7 +102,7 @@ internal static class PaymentCluster
     private static (Simulation, Func<bool>) Build()
     {
         var sim = new Simulation(seed: 1, latency: 30.Milliseconds, timeout: 1.Seconds);
-        var charges = Deploy(sim, Original);
+        var charges = Deploy(sim, new Changes(sim.Trace, isOn: false), Original);
         sim.AddUser("shop", PayForAnn);
         return (sim, () => charges.Count > 1);
     }
@@ -115,7 +117,8 @@ internal static class PaymentCluster
     {
         var (sim, confirmed) = (shoppers.Simulation, new List<string>());
         shoppers.SetLatency(30.Milliseconds);
-        var charges = Deploy(sim, design);
+        var charges = Deploy(sim, shoppers.Changes, design);
+        var harm = new PaymentHarm(shoppers, charges);
         sim.AddUser("shop", async shop =>
         {
             // Task.WhenAll would keep the simulator from finding an unsupported await in the learner's request.
@@ -125,8 +128,14 @@ internal static class PaymentCluster
             await bob;
             return "reports Paid";
         });
-        sim.Never("an order is charged twice", () => charges.Count > 1 && charges.Distinct().Count() < charges.Count);
-        sim.Never("an order is confirmed without a charge", () => !confirmed.TrueForAll(charges.Contains));
+        shoppers.Never(
+            "an order is charged twice",
+            () => charges.Count > 1 && charges.Distinct().Count() < charges.Count,
+            harm.FindDoubleCharge);
+        shoppers.Never(
+            "an order is confirmed without a charge",
+            () => !confirmed.TrueForAll(charges.Contains),
+            () => harm.FindMissingCharge(confirmed));
         shoppers.Outcome = () => $"charged: {Results.Write(charges)}, confirmed: {Results.Write(confirmed)}";
         shoppers.Run(aftermath: 4.Seconds);
 

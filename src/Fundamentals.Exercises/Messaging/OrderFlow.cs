@@ -16,7 +16,8 @@ namespace Fundamentals.Exercises;
 /// <summary>A relay that clears its whole outbox, and an inbox that trusts the queue's message numbers.</summary>
 internal static class OrderFlow
 {
-    private const string DatabaseName = "orders", QueueName = "queue", WarehouseName = "warehouse";
+    public const string DatabaseName = "orders", QueueName = "queue", WarehouseName = "warehouse";
+
     private const int AnnsOrder = 7, BobsOrder = 8;
 
     // About how long a relay works on a batch.
@@ -26,7 +27,7 @@ internal static class OrderFlow
     private static readonly LinkOptions FastLink = new() { Latency = 1.Milliseconds };
 
     // Neither the order nor the book is a key by itself.
-    private static readonly OrderLine[] Lines =
+    internal static readonly OrderLine[] Lines =
         [new(AnnsOrder, "Dune"), new(AnnsOrder, "Emma"), new(BobsOrder, "Dune")];
 
     public static Exercise<Func<Design>> Repair() => new RepairIt<Design>(
@@ -80,15 +81,16 @@ internal static class OrderFlow
         var sim = shoppers.Simulation;
         shoppers.SetLatency(6.Milliseconds);
         var outbox = LinesOf(AnnsOrder).ToList();
-        var packed = Deploy(sim, design, outbox);
+        var packed = Deploy(sim, shoppers.Changes, design, outbox);
+        var harm = new OrderFlowHarm(shoppers, outbox, packed);
         sim.AddUser("Bob", OrderDuringAnnsBatch);
         sim.AssumeFixedStart("Bob");
 
         // These links get Bob's order into the outbox before the relay's delete, and before a duplicate of its read.
         sim.Network.Connect(QueueName, WarehouseName, FastLink);
         sim.Network.Connect("Bob", DatabaseName, FastLink);
-        sim.Never("a line is packed twice", () => HasRepeat(packed));
-        sim.Eventually("every line is packed", IsAllPacked);
+        shoppers.Never("a line is packed twice", () => HasRepeat(packed), harm.FindRepeat);
+        shoppers.Eventually("every line is packed", IsAllPacked, harm.FindMissing);
         shoppers.Outcome = () => $"ordered: {Results.Write(Lines)}, packed: {Results.Write(packed)}"
             + DescribeUnpublished(shoppers, missing: Lines.Except(packed).Except(outbox));
         shoppers.Run(isSettled: IsAllPacked);
@@ -128,12 +130,13 @@ internal static class OrderFlow
             .Select(publish => publish.Body),
     ];
 
-    private static List<OrderLine> Deploy(Simulation sim, Design design, List<OrderLine> outbox)
+    private static List<OrderLine> Deploy(Simulation sim, Changes changes, Design design, List<OrderLine> outbox)
     {
         var packed = new List<OrderLine>();
         sim.AddDurableService(DatabaseName, db =>
         {
             MapCheckout(db, outbox);
+            changes.Show(db, () => outbox);
             design.Database(db, outbox);
         });
         sim.AddService("relay", design.Relay);
@@ -141,7 +144,7 @@ internal static class OrderFlow
         sim.AddNode(QueueName, new MessageQueue(WarehouseName, options));
         sim.AddDurableService(WarehouseName, app =>
         {
-            app.Show(() => $"packed: {packed.Count}");
+            changes.Show(app, () => packed is [] ? "packed: nothing" : $"packed: {string.Join(", ", packed)}");
             design.Warehouse(app, packed);
         });
         return packed;
@@ -157,7 +160,6 @@ internal static class OrderFlow
             if (isNew)
                 outbox.AddRange(LinesOf(request.Order));
         });
-        db.Show(() => outbox);
     }
 
     private static IEnumerable<OrderLine> LinesOf(int order) => Lines.Where(line => line.Order == order);

@@ -12,8 +12,10 @@ namespace Fundamentals.Exercises;
 /// <summary>The first incident: a timeout makes two databases hand out the same locker.</summary>
 internal static class Lockers
 {
+    public const int Count = 10;
+
     private const string First = "db 1", Second = "db 2";
-    private const int Count = 10, MaxParcels = 5;
+    private const int MaxParcels = 5;
 
     public static Design Original => (BookLocker, LockerDatabase);
 
@@ -68,6 +70,8 @@ internal static class Lockers
         SecondGoal = SecondGoal.OfAvailability(
             "both customers are served while either database is down", First, Second),
     };
+
+    public static bool IsOutOfRange((string Parcel, int Locker) booking) => booking.Locker is < 1 or > Count;
 
     private static bool IsShared(Bookings bookings) =>
         bookings.Any(one => bookings.Any(other => one.Locker == other.Locker && one.Parcel != other.Parcel));
@@ -126,9 +130,12 @@ internal static class Lockers
                 await Book(api);
             return "";
         });
-        sim.Never("two parcels get the same locker", () => isShared);
-        sim.Never("a parcel gets a locker that doesn't exist",
-            () => bookings.Exists(each => each.Locker is < 1 or > Count));
+        var harm = new LockerHarm(shoppers, bookings);
+        shoppers.Never("two parcels get the same locker", () => isShared, harm.FindSharedLocker);
+        shoppers.Never(
+            "a parcel gets a locker that doesn't exist",
+            () => bookings.Exists(IsOutOfRange),
+            harm.FindUnknownLocker);
         shoppers.Outcome = () => string.Join(", ", bookings.Select(each => $"{each.Parcel} gets locker {each.Locker}")
             .DefaultIfEmpty("no parcel gets a locker"));
         shoppers.Run();

@@ -142,9 +142,18 @@ internal static class PhoneNumbers
                 await api.Delay(shoppers.ThinkTime);
             }
         });
-        sim.Never("a load misses the saved number", () => isStale);
+        shoppers.Never(
+            "a load misses the saved number",
+            () => isStale,
+            () => PhoneNumberHarm.FindStaleLoad(shoppers, saved));
         if (shoppers is { IsStory: true, HasFaults: false })
-            sim.Eventually("the new servers take their share of the loads", () => sim.Trace.Events.Any(IsLoadAtNewServer));
+        {
+            shoppers.Eventually(
+                "the new servers take their share of the loads",
+                () => sim.Trace.Events.Any(IsLoadAtNewServer),
+                () => PhoneNumberHarm.FindIdleServers(shoppers));
+        }
+
         shoppers.Run();
 
         bool IsLoadAtNewServer(TraceEvent happened) =>

@@ -106,7 +106,8 @@ internal static class TopUps
 
     private static void RunWallet(Shoppers shoppers, Design design)
     {
-        var (sim, books) = (shoppers.Simulation, new Books());
+        var (sim, books) = (shoppers.Simulation, new Books(shoppers.Changes));
+        var harm = new TopUpHarm(shoppers, books);
         shoppers.SetLatency(10.Milliseconds);
         sim.AddDurableService("bank", books.Bank);
         sim.AddService("billing", design.Billing);
@@ -133,8 +134,12 @@ internal static class TopUps
             Task Buy(int number, int euros) =>
                 shoppers.Retry(ann, () => ann.Call("primary", new Purchase(number, euros)));
         });
-        sim.Never("Ann pays for a top-up that isn't due", () => IsOvercharged(books.ChargedEuros, books.SpentEuros));
-        sim.Eventually("the wallet holds what Ann has paid for", () => books.AreBalanced);
+        shoppers.Never(
+            "Ann pays for a top-up that isn't due",
+            () => IsOvercharged(books.ChargedEuros, books.SpentEuros),
+            harm.FindOvercharge);
+        shoppers.Eventually("the wallet holds what Ann has paid for", () => books.AreBalanced, harm.FindImbalance);
+        shoppers.FindUnserved = harm.FindMissingTopUp;
         shoppers.Outcome = () => $"Ann has {TopUpEuros - SpentBefore} euros left, "
             + $"pays {books.ChargedEuros - TopUpEuros}, spends {books.SpentEuros - SpentBefore} "
             + $"and then has {books.Balance}";
@@ -142,7 +147,7 @@ internal static class TopUps
     }
 
     /// <summary>The parts that the learner can't change: the bank, and the purchases from the wallet.</summary>
-    private sealed class Books
+    internal sealed class Books(Changes changes)
     {
         private readonly HashSet<string> _keys = [];
         private readonly HashSet<int> _purchases = [];
@@ -152,6 +157,8 @@ internal static class TopUps
         public int ChargedEuros { get; private set; } = TopUpEuros;
 
         public int SpentEuros { get; private set; } = SpentBefore;
+
+        public int UnspentEuros => ChargedEuros - SpentEuros;
 
         // This is read after every event, and in a browser, Sum would take much of the check's time.
         public int Balance
@@ -167,11 +174,11 @@ internal static class TopUps
 
         public bool IsToppedUp => Balance >= ThresholdEuros;
 
-        public bool AreBalanced => Balance == ChargedEuros - SpentEuros;
+        public bool AreBalanced => Balance == UnspentEuros;
 
         public void Bank(Service bank)
         {
-            bank.Show(() => $"top-ups charged: {_keys.Count}");
+            changes.Show(bank, () => $"top-ups charged: {_keys.Count}");
             bank.Map((Charge charge) =>
             {
                 if (!_keys.Add(charge.Key))
@@ -183,7 +190,7 @@ internal static class TopUps
 
         public void Till(Service db)
         {
-            db.Show(() => NodeState.Replica($"{Balance} euros"));
+            changes.Show(db, () => NodeState.Replica($"{Balance} euros"));
             db.Map((Purchase purchase) =>
             {
                 if (!_purchases.Add(purchase.Number))

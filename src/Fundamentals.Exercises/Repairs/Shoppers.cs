@@ -16,6 +16,7 @@ internal sealed class Shoppers(Simulation sim)
     private static readonly TimeSpan Deadline = 3.Minutes;
 
     private readonly List<(Func<bool> IsTrue, CancellationTokenSource Wake)> _sleepers = [];
+    private readonly List<(string Rule, Func<Harm> Find)> _harms = [];
 
     public Simulation Simulation => sim;
 
@@ -30,8 +31,11 @@ internal sealed class Shoppers(Simulation sim)
     /// <summary>Gets or sets what sums up the run for the learner. Default: the clients' results.</summary>
     public Func<string> Outcome { get; set; } = () => sim.Outcome;
 
-    /// <summary>Gets or sets what finds the concrete damage once a run has failed. It returns null if it sees none.</summary>
-    public Func<Harm?> FindHarm { get; set; } = static () => null;
+    /// <summary>Gets or sets what describes an unserved customer better than the default does.</summary>
+    public Func<Harm?>? FindUnserved { get; set; }
+
+    /// <summary>Gets the recorder of changes. It's off during the search, since a failing run is replayed.</summary>
+    public Changes Changes => field ??= new(sim.Trace, isOn: Faults is not null);
 
     public RandomStream Random => field ??= sim.Random("customers");
 
@@ -40,15 +44,43 @@ internal sealed class Shoppers(Simulation sim)
 
     public List<ShopperWait> Waits { get; } = [];
 
+    /// <summary>Gets the requests that were served, in the order in which they ended.</summary>
+    public List<ShopperWait> Served { get; } = [];
+
     /// <summary>Gets the latest error of each customer who is still trying again.</summary>
     public Dictionary<Client, Exception> Errors { get; } = [];
+
+    /// <summary>Adds a rule about what must never happen, with what finds the damage once it has.</summary>
+    public void Never(string what, Func<bool> happens, Func<Harm> findHarm)
+    {
+        sim.Never(what, happens);
+        _harms.Add((what, findHarm));
+    }
+
+    /// <summary>Adds a rule about the end of the run, with what finds the damage if it's false then.</summary>
+    public void Eventually(string what, Func<bool> isTrue, Func<Harm> findHarm)
+    {
+        sim.Eventually(what, isTrue);
+        _harms.Add(($"“{what}”", findHarm));
+    }
+
+    /// <summary>Finds the damage in a failed run with given <see cref="Faults"/>, or null if it sees none.</summary>
+    public Harm? FindHarm()
+    {
+        if (sim.Violation is not { } violation)
+            return null;
+        var find = _harms.Find(harm => violation.StartsWith(harm.Rule, StringComparison.Ordinal)).Find;
+        if (find is not null)
+            return find();
+        return AreServed() ? null : FindUnserved?.Invoke() ?? WaitEvidence.FindUnserved(this);
+    }
 
     /// <summary>Gives every message the same latency in the story, and a random one around that otherwise.</summary>
     public void SetLatency(TimeSpan usual) =>
         sim.Network.Options = new() { Latency = IsStory ? usual : Latency.Uniform(usual / 2, usual * 1.5) };
 
     /// <summary>Repeats a request after each timeout or error, as a customer does who clicks again.</summary>
-    public async Task<T> Retry<T>(Client client, Func<Task<T>> request)
+    public async Task<T> Retry<T>(Client client, Func<Task<T>> request, ShopperWait? wait = null)
     {
         for (var backoff = 100.Milliseconds; ; backoff *= backoff < 5.Seconds ? 2 : 1)
         {
@@ -56,6 +88,7 @@ internal sealed class Shoppers(Simulation sim)
             var attempt = request();
             await ((Task)attempt).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
             var error = attempt.Exception?.InnerException;
+            wait?.EndAttempt(sim, error);
             if (!IsWorthRetrying(error))
             {
                 Errors.Remove(client);
@@ -70,9 +103,10 @@ internal sealed class Shoppers(Simulation sim)
     /// <summary>Retries a request until it's served, and records how long that took.</summary>
     public async Task<T> Insist<T>(Client client, string what, Func<Task<T>> request)
     {
-        var wait = Begin(what);
-        var result = await Retry(client, request);
+        var wait = Begin(client, what);
+        var result = await Retry(client, request, wait);
         (wait.End, wait.Result) = (sim.Now, result);
+        Served.Add(wait);
         return result;
     }
 
@@ -86,7 +120,7 @@ internal sealed class Shoppers(Simulation sim)
     /// <summary>Waits until something has happened elsewhere, and records that as a wait if it has a name.</summary>
     public async Task Until(Client client, Func<bool> isTrue, string? what = null)
     {
-        var wait = what is null ? null : Begin(what);
+        var wait = what is null ? null : Begin(client, what);
         using var wake = new CancellationTokenSource();
         _sleepers.Add((isTrue, wake));
         await client.Delay(Timeout.InfiniteTimeSpan, wake.Token).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
@@ -126,9 +160,9 @@ internal sealed class Shoppers(Simulation sim)
     private TimeSpan WaitForStragglers() =>
         sim.Faults.Schedule.Faults.Any(each => each.Fault.Delay >= Outage) ? Outage : TimeSpan.Zero;
 
-    private ShopperWait Begin(string what)
+    private ShopperWait Begin(Client client, string what)
     {
-        Waits.Add(new(what, sim.Now));
+        Waits.Add(new(client, what, sim.Now) { EventsAtStart = sim.Trace.Events.Count });
         return Waits[^1];
     }
 
@@ -138,6 +172,7 @@ internal sealed class Shoppers(Simulation sim)
         sim.At(end, static () => { });
         sim.RunWhile(() =>
         {
+            Changes.Observe();
             WakeSleepers();
             return sim.Now < end && sim.Violation is null && !isDone();
         });
@@ -154,24 +189,4 @@ internal sealed class Shoppers(Simulation sim)
             }
         }
     }
-}
-
-/// <summary>One thing that a customer waited for, such as "Ann's save".</summary>
-internal sealed class ShopperWait(string what, TimeSpan start)
-{
-    public string What => what;
-
-    public TimeSpan Start => start;
-
-    /// <summary>Gets or sets when the customer was served, or null if that never happened.</summary>
-    public TimeSpan? End { get; set; }
-
-    public object? Result { get; set; }
-
-    public string Duration => (End - start) switch
-    {
-        null => "forever",
-        { TotalSeconds: < 1 } time => $"{time.TotalMilliseconds:0} ms",
-        { } time => $"{time.TotalSeconds:0.#} s",
-    };
 }

@@ -11,8 +11,9 @@ namespace Fundamentals.Exercises;
 /// <summary>Asynchronous replication whose retries live only in memory.</summary>
 internal static class CartReplication
 {
-    private const string Left = "left";
-    private const string Right = "right";
+    public const string Left = "left";
+    public const string Right = "right";
+
     private const string Saved = "saves her cart";
 
     /// <summary>Long enough for the retry of an older write to arrive after a newer one.</summary>
@@ -81,6 +82,8 @@ internal static class CartReplication
         var pause = shoppers.IsStory ? 6.Seconds : 8.Milliseconds;
         var left = new CartWatcher(sim, Left, carts);
         var right = new CartWatcher(sim, Right, carts);
+        var harm = new CartHarm(shoppers, left, right);
+        var latestCart = carts[0];
         var isWriteIgnored = false;
 
         shoppers.SetLatency(1.Milliseconds);
@@ -92,6 +95,7 @@ internal static class CartReplication
             {
                 if (cart != carts[0])
                     await ann.Delay(pause);
+                latestCart = cart;
                 await ann.Call(Left, design.CreateWrite(cart));
                 isWriteIgnored |= !left.HasHeld(cart);
             }
@@ -99,21 +103,29 @@ internal static class CartReplication
             return Saved;
         });
 
-        sim.Never("right goes back to an older cart", () =>
+        shoppers.Never("right goes back to an older cart", HasRightGoneBack, harm.FindRollback);
+        shoppers.Never(
+            "left acknowledges a cart that it hasn't stored",
+            () => isWriteIgnored,
+            () => harm.FindIgnoredWrite(latestCart));
+        shoppers.Eventually(
+            "Ann can save when nothing fails",
+            () => shoppers.HasFaults || user.Result == Saved,
+            () => harm.FindFailedSave(latestCart));
+        shoppers.Eventually("the replicas agree", Agree, harm.FindDisagreement);
+        shoppers.Outcome = () => $"left holds {left.Cart ?? "no books"}, and right holds {right.Cart ?? "no books"}";
+        shoppers.Run(Aftermath, isSettled: Agree);
+
+        bool Agree() => left.Cart == right.Cart;
+
+        bool HasRightGoneBack()
         {
             left.Observe();
             right.Observe();
 
             // A late duplicate of Ann's own request takes left back, and then right has to follow.
             return right.HasGoneBack && !left.HasGoneBack;
-        });
-        sim.Never("left acknowledges a cart that it hasn't stored", () => isWriteIgnored);
-        sim.Eventually("Ann can save when nothing fails", () => shoppers.HasFaults || user.Result == Saved);
-        sim.Eventually("the replicas agree", Agree);
-        shoppers.Outcome = () => $"left holds {left.Cart ?? "no books"}, and right holds {right.Cart ?? "no books"}";
-        shoppers.Run(Aftermath, isSettled: Agree);
-
-        bool Agree() => left.Cart == right.Cart;
+        }
     }
 
     private static string? FindCost(Func<FaultSchedule, Shoppers> run)

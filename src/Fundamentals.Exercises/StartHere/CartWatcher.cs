@@ -1,3 +1,4 @@
+using Fundamentals.Exercises.Repairs;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises;
@@ -22,12 +23,30 @@ internal sealed class CartWatcher(Simulation sim, string service, string[] carts
     {
         var state = sim.StateOf<object>(service);
         var text = (state is NodeState shown ? shown.Value : state?.ToString()) ?? "";
-        var cart = Array.FindLast(carts, each => text.Contains(each, StringComparison.Ordinal));
+        var cart = FindCartIn(text);
         if (cart == Cart)
             return;
 
-        HasGoneBack |= Array.IndexOf(carts, cart) < Array.IndexOf(carts, Cart);
+        HasGoneBack |= IsOlder(cart, than: Cart);
         Cart = cart;
         _seen.Add(cart);
     }
+
+    public bool IsOlder(string? cart, string? than) => Array.IndexOf(carts, cart) < Array.IndexOf(carts, than);
+
+    /// <summary>Lists the changes to the cart in a run whose states were recorded.</summary>
+    public IEnumerable<Change<string?>> ListChanges()
+    {
+        string? before = null;
+        foreach (var shown in sim.Trace.States.Where(each => each.Node == service))
+        {
+            var after = FindCartIn(shown.State.Value ?? "");
+            if (after != before)
+                yield return new(before, after, sim.Trace.EventWith(shown.Cause));
+            before = after;
+        }
+    }
+
+    private string? FindCartIn(string text) =>
+        Array.FindLast(carts, each => text.Contains(each, StringComparison.Ordinal));
 }

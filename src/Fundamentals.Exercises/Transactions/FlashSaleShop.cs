@@ -27,11 +27,24 @@ internal sealed class FlashSaleShop
         sim.AddService(Servers[0], server);
         sim.AddDurableService(StoreName, Store);
         sim.AddService(Servers[1], server);
-        sim.Never("the shop sells a copy that it doesn't have", () => Stock < 0);
-        sim.Never("an order is confirmed without taking a copy", () => _confirmed.Count > Taken);
-        sim.Never("more copies are taken than bought", () => Taken > _orders.Count - _turnedAway);
-        sim.Never("a customer hears “sold out” while a copy is left", () => _turnedAway > 0 && Stock > 0);
-        sim.Never("a response is neither “bought” nor “sold out” (to give up, throw)", () => _hasUnknownResponse);
+        var harm = new FlashSaleHarm(shoppers, copies, () => Stock);
+        shoppers.Never("the shop sells a copy that it doesn't have", () => Stock < 0, harm.FindOversale);
+        shoppers.Never(
+            "an order is confirmed without taking a copy",
+            () => _confirmed.Count > Taken,
+            harm.FindUnbackedSale);
+        shoppers.Never(
+            "more copies are taken than bought",
+            () => Taken > _orders.Count - _turnedAway,
+            harm.FindWastedCopy);
+        shoppers.Never(
+            "a customer hears “sold out” while a copy is left",
+            () => _turnedAway > 0 && Stock > 0,
+            harm.FindFalseSoldOut);
+        shoppers.Never(
+            "a response is neither “bought” nor “sold out” (to give up, throw)",
+            () => _hasUnknownResponse,
+            harm.FindUnknownResponse);
     }
 
     public int Stock => _book.Stock;
@@ -68,6 +81,6 @@ internal sealed class FlashSaleShop
             _book = save.Book with { Version = _book.Version + 1 };
             return true;
         });
-        db.Show(() => _book);
+        _shoppers.Changes.Show(db, () => _book);
     }
 }

@@ -1,0 +1,37 @@
+using Fundamentals.Charts.Diagrams;
+using Fundamentals.Exercises.Repairs;
+using static Fundamentals.Exercises.Repairs.Evidence;
+
+namespace Fundamentals.Exercises;
+
+/// <summary>Describes the load that ends a failed run of <see cref="PhoneNumbers"/>.</summary>
+internal static class PhoneNumberHarm
+{
+    public static Harm FindStaleLoad(Shoppers shoppers, string saved)
+    {
+        var trace = shoppers.Simulation.Trace;
+        var load = shoppers.Waits[^1];
+        var save = shoppers.Waits.Last(wait => wait.What.EndsWith(saved, StringComparison.Ordinal));
+        var shown = $"{load.Result ?? "null"}";
+        var sentSince = trace.SendsFrom(load.Client.Name).Within(save.EventsAtLastResult, load.EventsAtStart).ToList();
+
+        // Sending an old number may be harmless if the new one is sent too.
+        var isSavedSent = sentSince.Exists(sent => sent.Mentions(saved));
+        var oldCopy = isSavedSent || shown == "" ? default : sentSince.Find(sent => sent.Mentions(shown));
+        return HarmOf(
+            $"Ann saved “{saved}”, and a later load showed “{shown}”.",
+            oldCopy.Mark($"api sends “{shown}” to {oldCopy.Message?.To}, after “{saved}” was saved.")
+                ?? trace.MarkResult(shoppers.Waits[^2], $"api finishes {shoppers.Waits[^2].What}"),
+            trace.MarkResult(load, $"api loads “{shown}”"));
+    }
+
+    public static Harm FindIdleServers(Shoppers shoppers)
+    {
+        var load = shoppers.Waits[^1];
+        var requests = shoppers.Simulation.Trace.SendsFrom(load.Client.Name).During(load).ToList();
+        var servers = string.Join(", ", requests.Select(sent => sent.Message!.To).Distinct().DefaultIfEmpty("no server"));
+        return HarmOf(
+            $"After the move, the load called {servers}, and neither db 4 nor db 5.",
+            requests.FirstOrDefault().Mark($"The load calls {servers}."));
+    }
+}

@@ -1,0 +1,82 @@
+using Fundamentals.Charts.Diagrams;
+using Fundamentals.Exercises.Repairs;
+using Fundamentals.Histories;
+using Fundamentals.Simulator;
+using static Fundamentals.Exercises.Repairs.Evidence;
+
+namespace Fundamentals.Exercises;
+
+/// <summary>Finds what happened to Ann's cart in a failed run of <see cref="CartReplication"/>.</summary>
+internal sealed class CartHarm(Shoppers shoppers, CartWatcher left, CartWatcher right)
+{
+    private const string Left = CartReplication.Left, Right = CartReplication.Right;
+
+    private readonly Trace _trace = shoppers.Simulation.Trace;
+
+    private TraceEvent LastResponse => _trace.SendOf(_trace.DeliveriesTo("Ann").LastOrDefault());
+
+    public Harm FindRollback()
+    {
+        var changes = right.ListChanges().ToList();
+        var (newer, older, step) = changes.FindLast(change => right.IsOlder(change.After, than: change.Before));
+        var stored = changes.Find(change => change.After == newer).Step;
+        return HarmOf(
+            $"The cart on right went back from {Describe(newer)} to {Describe(older)}.",
+            stored.Mark($"right stores {Describe(newer)}."),
+            step.Mark($"right replaces {Describe(newer)} with {Describe(older)}."));
+    }
+
+    public Harm FindIgnoredWrite(string cart) => HarmOf(
+        $"Ann's save of {cart} succeeded while left showed {Describe(left.Cart)}.",
+        LastResponse.Mark($"left acknowledges {cart} without showing that cart."));
+
+    public Harm FindFailedSave(string cart)
+    {
+        var step = _trace.Events.LastOrDefault(happened => happened.IsStep() && happened.Node == "Ann");
+        if (step.Message?.Body is Refusal refusal)
+        {
+            return HarmOf(
+                $"Ann's save of {cart} failed with “{refusal.Reason.TrimEnd('.')}”.",
+                LastResponse.Mark("left responds to Ann's save with an error."));
+        }
+
+        return HarmOf(
+            $"Ann's save of {cart} timed out.",
+            _trace.ArrivalOf(step).Mark("left gets Ann's save, and doesn't respond in time."));
+    }
+
+    public Harm FindDisagreement()
+    {
+        var stored = left.ListChanges().LastOrDefault().Step;
+        var sentence = $"Ann's cart ended up with {Describe(left.Cart)} on left, but {Describe(right.Cart)} on right.";
+        return HarmOf(
+            sentence,
+            stored.Mark($"left stores {Describe(left.Cart)}."),
+            MarkFateOfCopy() ?? MarkLastContact(stored));
+    }
+
+    private static string Describe(string? cart) => cart ?? "no books";
+
+    private HarmMark? MarkFateOfCopy()
+    {
+        if (left.Cart is not { } cart)
+            return null;
+        var changes = right.ListChanges().ToList();
+        if (changes.Exists(change => change.After == cart))
+            return changes[^1].Step.Mark($"right stores {Describe(right.Cart)}, and keeps that to the end.");
+        var copy = _trace.DeliveriesTo(Right).FirstOrDefault(delivery => delivery.Mentions(cart));
+        var lastSent = _trace.SendsTo(Right).LastOrDefault(sent => sent.Mentions(cart));
+        return copy.Mark($"right gets {cart}, and doesn't store that cart.")
+            ?? lastSent.Mark($"left sends {cart} for the last time, and it never arrives.");
+    }
+
+    private HarmMark? MarkLastContact(TraceEvent stored)
+    {
+        var sent = _trace.SendsTo(Right).LastOrDefault(each => each.Node == Left);
+        if (sent.Id > stored.Id)
+            return _trace.ArrivalOf(sent).Exists() ? null : sent.Mark("left's last message to right never arrives.");
+
+        var heard = _trace.DeliveriesTo(Left).FirstOrDefault(each => each.Id > stored.Id && each.Message!.From == Right);
+        return heard.Mark("left hears from right, and never sends it anything again.");
+    }
+}
