@@ -2,6 +2,7 @@ using System.Reflection;
 using Fundamentals.Exercises;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
+using Fundamentals.Notebooks.Session;
 
 namespace Chapters.Tests;
 
@@ -52,6 +53,16 @@ public sealed class NotebookTests
 
         bool HoldsANode(Cell cell) => notebook.StartsWith("challenges/", StringComparison.Ordinal)
             && (cell.HasTag("node") || cell.Source.Contains("class ", StringComparison.Ordinal));
+    }
+
+    // A cell whose rewriting doesn't compile runs with this warning, and other tests compare these outputs with a run.
+    [Fact]
+    public void Cells_OfTheWholeCourse_KeepTheirChecksAndProbes()
+    {
+        var notebooks = Directory.GetFiles(Path.Combine(Book.Root, "notebooks"), "*.ipynb", SearchOption.AllDirectories);
+
+        Assert.NotEmpty(notebooks);
+        Assert.DoesNotContain(notebooks, path => File.ReadAllText(path).Contains(ScriptChain.RewritingWarning));
     }
 
     public static TheoryData<string, string> Exercises

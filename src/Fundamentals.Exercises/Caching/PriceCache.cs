@@ -1,3 +1,4 @@
+using Fundamentals.Charts.Diagrams;
 using Fundamentals.Exercises.Repairs;
 using Fundamentals.Integrations;
 using Fundamentals.Networking;
@@ -78,6 +79,22 @@ internal static class PriceCache
     // The search's customers use the other server, and a second search would double the check's time.
     private static Measurement? FindRaceOnMayasServer(Action<Service> design, Action<Simulation> watch)
     {
+        var shoppers = RunSlowQuery(design, watch);
+        var sim = shoppers.Simulation;
+        if (sim.Violation is not { } harm)
+            return null;
+        var verdict = $"Invariant broken: {harm}.";
+        var replay = new LoggedRun(record => RunSlowQuery(design, record).FindHarm());
+        return new()
+        {
+            Shortfall = new(verdict, "a slow query on Maya's own server", Promise, shoppers.Outcome()),
+            Diagram = FailureStory.Draw(sim.Trace, verdict, sim.Faults.Schedule, replay.Harm, followsVerdict: true),
+            Replay = replay,
+        };
+    }
+
+    private static Shoppers RunSlowQuery(Action<Service> design, Action<Simulation> watch)
+    {
         var sim = new Simulation(seed: 1);
         sim.RecordState();
         sim.Network.Install(message =>
@@ -85,13 +102,6 @@ internal static class PriceCache
         watch(sim);
         var shoppers = new Shoppers(sim);
         RunNoon(shoppers, design, readersServer: ServerA);
-        if (sim.Violation is not { } harm)
-            return null;
-        var tried = "a slow query on Maya's own server";
-        return new()
-        {
-            Shortfall = new($"Invariant broken: {harm}.", tried, Promise, shoppers.Outcome()),
-            Diagram = Charts.Lifelines.Of(sim),
-        };
+        return shoppers;
     }
 }

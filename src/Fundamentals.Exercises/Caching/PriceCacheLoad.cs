@@ -16,11 +16,15 @@ internal static class PriceCacheLoad
     public static Measurement Measure(Action<Service> design, Action<Service> original, Action<Simulation> watch)
     {
         var tried = $"{Pages} pages and a new price for every {PagesPerPrice}. Server A restarts before the second";
-        var (shop, violation) = Run(design, watch);
-        if (violation is not null)
+        var (shop, shoppers) = Run(design, watch);
+        if (shoppers.Simulation.Violation is { } violation)
         {
             var got = shop.StalePage ?? violation;
-            return new() { Shortfall = new($"Invariant broken: {violation}.", tried, "current prices", got) };
+            return new()
+            {
+                Shortfall = new($"Invariant broken: {violation}.", tried, "current prices", got),
+                Replay = new(record => WaitEvidence.BlameLastResult(Run(design, record).Shoppers, $"In a long run, {got}.")),
+            };
         }
 
         if (shop.Queries > MaxQueries)
@@ -40,9 +44,9 @@ internal static class PriceCacheLoad
     private static string DescribeLoad(PriceCacheShop shop) =>
         $"{shop.Queries} database queries and {shop.VersionLookups} Redis lookups";
 
-    private static (PriceCacheShop Shop, string? Violation) Run(Action<Service> design, Action<Simulation> watch)
+    private static (PriceCacheShop Shop, Shoppers Shoppers) Run(Action<Service> design, Action<Simulation> watch)
     {
-        var sim = new Simulation(seed: 1, new() { Trace = false });
+        var sim = new Simulation(seed: 1);
         watch(sim);
         var shoppers = new Shoppers(sim);
         var shop = new PriceCacheShop(shoppers, design);
@@ -58,7 +62,7 @@ internal static class PriceCacheLoad
         });
         sim.Eventually("every customer is served", shoppers.AreServed);
         shoppers.Run();
-        return (shop, sim.Violation);
+        return (shop, shoppers);
 
         // The search has only one change. A version that a restarted server uses again does harm on a later one.
         async Task ChangePrice(Client user, int number)

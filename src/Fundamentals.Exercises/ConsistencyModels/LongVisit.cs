@@ -73,23 +73,26 @@ internal sealed class LongVisit
         {
             foreach (var lagging in laggingSets)
             {
-                var visit = new LongVisit(design, lagging, script.Run);
-                watch(visit._sim);
-                visit.Run();
-                if (visit._sim.Violation is not null)
-                    return visit.Report(script.Text);
+                var visit = new LongVisit(design, lagging, script.Run).Run(watch);
+                if (visit._sim.Violation is null)
+                    continue;
+                var replay = new LoggedRun(record => new LongVisit(design, lagging, script.Run).Run(record).FindHarm());
+                return visit.Report(script.Text, replay);
             }
         }
 
         return new();
     }
 
-    private void Run()
+    private LongVisit Run(Action<Simulation> watch)
     {
+        watch(_sim);
+
         // A design may wait without a timeout for a replica that never returns, which isn't a deadlock to report.
         var end = 2 * LongestPause;
         _sim.At(end, static () => { });
         _sim.RunWhile(() => _sim.Now < end && _sim.Violation is null && !_ann.IsFinished && !IsStuck && !IsOverBudget);
+        return this;
     }
 
     private async Task ComeBackLater()
@@ -167,7 +170,18 @@ internal sealed class LongVisit
         Task<string> Load() => _design.Load(_ann, _cookies);
     }
 
-    private Measurement Report(string script)
+    private Harm? FindHarm()
+    {
+        if (_wrongAddress is null)
+            return null;
+        var step = _sim.Trace.EventWith(_sim.Trace.Invariants!.Violation!.Step ?? 0);
+        return Evidence.HarmOf(
+            $"Ann saved “{_saved}”, and {Words.Time(_sim.Now - _savedAt)} later, reload {_reloads} showed “{_wrongAddress}”.",
+            _sim.Trace.MarkResult(_shoppers.Served[^1], $"Ann's save of “{_saved}” succeeds"),
+            step.Mark($"Ann sees “{_wrongAddress}”."));
+    }
+
+    private Measurement Report(string script, LoggedRun replay)
     {
         var verdict = $"Invariant broken: {_sim.Violation}.";
         var tried = IsCalm ? script : $"{script}. Replication to {string.Join(" and ", _lagging)} has stopped.";
@@ -181,7 +195,8 @@ internal sealed class LongVisit
                 tried,
                 Expected: $"every reload shows {_saved}, which she saved last",
                 got),
-            Diagram = FailureStory.Draw(_sim.Trace, verdict, _sim.Faults.Schedule, followsVerdict: true),
+            Diagram = FailureStory.Draw(_sim.Trace, verdict, _sim.Faults.Schedule, replay.Harm, followsVerdict: true),
+            Replay = replay,
         };
     }
 }

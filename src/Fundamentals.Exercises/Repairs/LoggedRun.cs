@@ -49,7 +49,7 @@ internal sealed class LoggedRun
         return verdict with
         {
             Message = string.Join(' ', sentences.Where(sentence => !string.IsNullOrEmpty(sentence))),
-            Harm = Harm,
+            Harm = Harm is { Sentence: not "" } ? Harm : null,
             Log = _log.View([.. (Harm?.Marks ?? []).Select(mark => (mark.EventId, mark.Text))]),
             Printed = _printed.Summarize(),
         };

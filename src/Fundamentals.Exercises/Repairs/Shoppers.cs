@@ -47,9 +47,6 @@ internal sealed class Shoppers(Simulation sim)
     /// <summary>Gets the requests that were served, in the order in which they ended.</summary>
     public List<ShopperWait> Served { get; } = [];
 
-    /// <summary>Gets the latest error of each customer who is still trying again.</summary>
-    public Dictionary<Client, Exception> Errors { get; } = [];
-
     /// <summary>Adds a rule about what must never happen, with what finds the damage once it has.</summary>
     public void Never(string what, Func<bool> happens, Func<Harm> findHarm)
     {
@@ -90,12 +87,7 @@ internal sealed class Shoppers(Simulation sim)
             var error = attempt.Exception?.InnerException;
             wait?.EndAttempt(sim, error);
             if (!IsWorthRetrying(error))
-            {
-                Errors.Remove(client);
                 return await attempt;
-            }
-
-            Errors[client] = error!;
             await client.Delay(backoff);
         }
     }

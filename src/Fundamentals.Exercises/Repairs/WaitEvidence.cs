@@ -34,6 +34,17 @@ internal static class WaitEvidence
             : step.Mark($"{result} after hearing from {sources}.");
     }
 
+    /// <summary>Gives a staged run's damage, and marks the response if a customer's result has just broken a rule.</summary>
+    public static Harm BlameLastResult(Shoppers shoppers, string sentence)
+    {
+        var trace = shoppers.Simulation.Trace;
+        var step = trace.Invariants?.Violation?.Step;
+        if (step is null)
+            return FindUnserved(shoppers) ?? HarmOf(sentence);
+        var wait = shoppers.Waits.FindLast(each => each.End == shoppers.Simulation.Now && trace.LastStepOf(each).Id == step);
+        return HarmOf(sentence, wait is null ? null : trace.MarkResult(wait, $"{wait.Client.Name} gets “{wait.Result}”"));
+    }
+
     /// <summary>Says who was still waiting for what when the run ended. Returns null if everyone was served.</summary>
     public static Harm? FindUnserved(Shoppers shoppers)
     {

@@ -1,4 +1,6 @@
 using System.Net;
+using Fundamentals.Charts.Diagrams;
+using Fundamentals.Exercises.Repairs;
 using Fundamentals.Integrations;
 using Fundamentals.Simulator;
 
@@ -14,12 +16,13 @@ internal sealed class CheckoutTraffic
     // Long enough for an open breaker to let calls through again.
     private static readonly TimeSpan SituationLength = 2.Minutes;
 
-    private readonly Simulation _sim = new(seed: 1, new() { Trace = false, Link = new() { Latency = OneWay } });
+    private readonly Simulation _sim;
     private readonly Dictionary<string, CheckoutVisit> _visits = [];
     private readonly Action<Simulation> _watch;
 
-    public CheckoutTraffic(Action<Service> design, Action<Simulation> watch)
+    public CheckoutTraffic(Action<Service> design, Action<Simulation> watch, bool isTraced = false)
     {
+        _sim = new(seed: 1, new() { Trace = isTraced, Link = new() { Latency = OneWay } });
         _watch = watch;
         _sim.AddService("shop", design);
         _sim.AddService("stock", app => app.MapPost("/reservations/{customer}", request => Reserve(app, request)));
@@ -27,6 +30,19 @@ internal sealed class CheckoutTraffic
     }
 
     public IEnumerable<CheckoutVisit> Visits => _visits.Values;
+
+    /// <summary>Plays the situations again with a log, up to a visit's, and marks what that customer got.</summary>
+    public static LoggedRun Replay(Action<Service> design, CheckoutVisit visit) => new(record =>
+    {
+        var traffic = new CheckoutTraffic(design, static _ => { }, isTraced: true);
+        record(traffic._sim);
+        foreach (var situation in CheckoutSituation.All.TakeWhile(earlier => earlier != visit.Situation))
+            traffic.Play(situation);
+        traffic.Play(visit.Situation);
+
+        // The shortfall already says what was expected and what happened.
+        return Evidence.HarmOf(sentence: "", traffic.Mark(visit));
+    });
 
     public List<CheckoutVisit> Play(CheckoutSituation situation)
     {
@@ -64,6 +80,18 @@ internal sealed class CheckoutTraffic
     {
         await app.Delay(health.RoundTrip - 2 * OneWay);
         return health.Status is HttpStatusCode.OK ? HttpReply.OfText(text) : HttpReply.Of((int)health.Status);
+    }
+
+    private HarmMark? Mark(CheckoutVisit visit)
+    {
+        var trace = _sim.Trace;
+        var posts = trace.SendsTo("stock").Where(sent => sent.Message!.Body is HttpCall call && IsForVisit(call));
+        var calls = $"POSTs: {visit.Posts.Count}, GETs: {visit.Gets.Count}";
+        return posts.ElementAtOrDefault(1).Mark("This is the customer's second POST.")
+            ?? trace.SendsTo(visit.Customer).FirstOrDefault().Mark($"It arrives after {Words.Time(visit.Wait)} ({calls}).")
+            ?? trace.SendsFrom(visit.Customer).FirstOrDefault().Mark("This request gets no response.");
+
+        bool IsForVisit(HttpCall call) => call.Path.EndsWith($"/{visit.Customer}", StringComparison.Ordinal);
     }
 
     private List<CheckoutVisit> AddCustomers(CheckoutSituation situation, TimeSpan delay)

@@ -1,6 +1,7 @@
 using Fundamentals.Charts;
 using Fundamentals.Exercises.Repairs;
 using Fundamentals.Simulator;
+using Service = Fundamentals.Simulator.Service;
 
 namespace Fundamentals.Exercises.StayingUp;
 
@@ -13,12 +14,13 @@ internal static class CheckoutVerdict
     private static readonly TimeSpan TimeDrawn = 450.Milliseconds;
 
     public static Measurement? FindShortfall(
-        CheckoutSituation situation, List<CheckoutVisit> visits, IEnumerable<CheckoutVisit> everyone)
+        Action<Service> design, CheckoutSituation situation, List<CheckoutVisit> visits,
+        IEnumerable<CheckoutVisit> everyone)
     {
         foreach (var visit in visits)
         {
             if (FindMiss(visit, everyone) is { } miss)
-                return Report(miss, visit);
+                return Report(design, miss, visit);
         }
 
         var gets = visits.Sum(visit => visit.Gets.Count);
@@ -28,7 +30,7 @@ internal static class CheckoutVerdict
             "Retries multiply the load on delivery",
             $"at most {MaxGetsForCrowd} requests for {CheckoutSituation.Crowd} customers",
             $"{gets} requests for {situation.Customers} customers");
-        return Report(overload, visits.Last(visit => visit.Gets.Count > 1));
+        return Report(design, overload, visits.Last(visit => visit.Gets.Count > 1));
     }
 
     private static Miss? FindMiss(CheckoutVisit visit, IEnumerable<CheckoutVisit> everyone)
@@ -54,10 +56,11 @@ internal static class CheckoutVerdict
         Miss Lacks(string harm, string text) => new(harm, $"a page with “{text}”", visit.Response);
     }
 
-    private static Measurement Report(Miss miss, CheckoutVisit visit) => new()
+    private static Measurement Report(Action<Service> design, Miss miss, CheckoutVisit visit) => new()
     {
         Shortfall = new($"{miss.Harm}.", visit.Situation.Name, miss.Expected, miss.Got),
         Diagram = Draw(miss.Harm, visit),
+        Replay = CheckoutTraffic.Replay(design, visit),
     };
 
     private static Diagram Draw(string title, CheckoutVisit visit)

@@ -80,7 +80,21 @@ internal static class FlashSale
     // The search's two customers can't use up a loop's attempts, or push an order out of a list of recent ones.
     private static Measurement RunRush(Action<Service> server, Action<Simulation> watch)
     {
-        var sim = new Simulation(seed: 1, new() { Trace = false, Link = new() { Latency = 1.Milliseconds } });
+        var (shoppers, summary) = PlayRush(server, watch);
+        if (shoppers.Simulation.Violation is not { } harm)
+            return new();
+
+        var tried = "a crowd buys for a second. Ann's saves keep conflicting, and Bob repeats his order afterward";
+        return new()
+        {
+            Shortfall = new($"Invariant broken: {harm}.", tried, Promise, summary),
+            Replay = new(record => WaitEvidence.BlameLastResult(PlayRush(server, record).Shoppers, $"In the rush, {summary}.")),
+        };
+    }
+
+    private static (Shoppers Shoppers, string Summary) PlayRush(Action<Service> server, Action<Simulation> watch)
+    {
+        var sim = new Simulation(seed: 1, new() { Link = new() { Latency = 1.Milliseconds } });
         watch(sim);
         var shoppers = new Shoppers(sim);
         var shop = new FlashSaleShop(shoppers, server, AmpleStock);
@@ -101,10 +115,6 @@ internal static class FlashSale
         });
         sim.Eventually("every customer is served", shoppers.AreServed);
         shoppers.Run(Aftermath);
-        if (sim.Violation is not { } harm)
-            return new();
-
-        var tried = "a crowd buys for a second. Ann's saves keep conflicting, and Bob repeats his order afterward";
-        return new() { Shortfall = new($"Invariant broken: {harm}.", tried, Promise, shop.Summarize()) };
+        return (shoppers, shop.Summarize());
     }
 }

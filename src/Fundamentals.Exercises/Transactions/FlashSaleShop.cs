@@ -68,7 +68,7 @@ internal sealed class FlashSaleShop
     }
 
     public string Summarize() => _turnedAway > 0
-        ? $"“sold out” with {Stock:N0} of {_copies:N0} copies left"
+        ? $"a customer heard “sold out” with {Stock:N0} of {_copies:N0} copies left"
         : $"{_orders.Count} orders took {Taken} copies";
 
     private void Store(Service db)

@@ -7,7 +7,8 @@ namespace Fundamentals.Simulator;
 internal sealed class LogFocus
 {
     // The distance between two rows, by what connects them.
-    private const int SameFlow = 2;
+    private const int SameStep = 1;
+    private const int SameFlow = 3;
     private const int Message = 3;
     private const int Neighbor = 7;
 
@@ -15,7 +16,7 @@ internal sealed class LogFocus
     private const int FaultHandicap = 4;
 
     // How much further away a row counts if it changes and decides nothing.
-    private const int RoutineHandicap = 4;
+    private const int RoutineHandicap = 3;
 
     private const int MaxFaults = 4;
     private const int MaxOutputs = 2;
@@ -34,7 +35,7 @@ internal sealed class LogFocus
             if (index > 0)
                 Link(index - 1, index, Neighbor);
             if (latest.TryGetValue(row.Flow, out var previous))
-                Link(previous, index, SameFlow);
+                Link(previous, index, rows[previous].Step == row.Step ? SameStep : SameFlow);
             foreach (var related in row.Related.Where(indexes.ContainsKey))
                 Link(indexes[related], index, Message);
             latest[row.Flow] = index;

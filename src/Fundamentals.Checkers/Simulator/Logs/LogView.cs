@@ -3,7 +3,8 @@ namespace Fundamentals.Simulator;
 /// <summary>A log as it's shown: a short excerpt, and as much of the whole run as a page can take.</summary>
 internal sealed class LogView
 {
-    private const int OpenRows = 12;
+    private const int OpenRows = 10;
+    private const int SpareRows = 3;
     private const int MaxRows = 200;
     private const int MaxFacts = 12;
 
@@ -24,7 +25,7 @@ internal sealed class LogView
         _rows = Repeats.Collapse(rows);
         _hasSeveralCells = _rows.Select(row => row.Line?.File).OfType<string>().Distinct().Skip(1).Any();
         var ranking = LogFocus.Rank(_rows);
-        Open = Select(ranking.Take(OpenRows));
+        Open = Select(ChooseOpen(ranking));
         Whole = Select(ranking.Take(MaxRows));
     }
 
@@ -37,10 +38,20 @@ internal sealed class LogView
     /// <summary>Gets the heading of <see cref="Whole"/>, or null if that has no more than the excerpt.</summary>
     public string? WholeTitle => _rows.Count switch
     {
-        <= OpenRows => null,
+        <= OpenRows + SpareRows => null,
         _ when Whole.Exists(line => line.Skipped > 0) => $"More of the run, in {Math.Min(_rows.Count, MaxRows)} rows",
         var count => $"The whole run, in {count} rows",
     };
+
+    // A gap of one row takes nearly as much room as the row.
+    private static IEnumerable<int> ChooseOpen(List<int> ranking)
+    {
+        if (ranking.Count <= OpenRows + SpareRows)
+            return ranking;
+        var best = ranking[..OpenRows];
+        var between = ranking.Skip(OpenRows).Where(row => best.Contains(row - 1) && best.Contains(row + 1));
+        return best.Concat(between.Take(SpareRows));
+    }
 
     private static bool IsWorthShowing(LogRow row) =>
         row.Facts.Count > 0 || row.DroppedBefore > 0 || (row.HasCode && !row.IsContinued);
@@ -68,11 +79,12 @@ internal sealed class LogView
         {
             var row = _rows[index];
             AddGap(index - next + _rows[next..(index + 1)].Sum(each => each.DroppedBefore));
-            var isNewFlow = row.Flow != above?.Flow;
+            var isNewFlow = row.Flow != above?.Flow || index > next;
+            var time = LogText.Time(row.At);
             var isNewFunction = row.HasCode && row.Line!.Function != function;
             lines.Add(new ShownRow
             {
-                Time = row.At == above?.At ? "" : LogText.Time(row.At),
+                Time = above is not null && time == LogText.Time(above.At) ? "" : time,
                 Flow = isNewFlow ? row.Flow : null,
                 Number = row.HasCode ? $"{row.Line!.Number}" : "",
                 Code = row.HasCode ? (row.IsContinued ? "↳ " : "") + ValueText.Shorten(row.Line!.Code) : "",
