@@ -29,6 +29,14 @@ public sealed class PriceCacheRepairTests() : RepairTests<Action<Service>>(Chapt
         ["saving nothing"] = ("before the database has it", app => SharedVersion(app, (_, _) => Task.CompletedTask)),
     };
 
+    private protected override Dictionary<string, string[]> Harms => new()
+    {
+        [StartingBug] = ["Ann's page showed 20 EUR .* 25 EUR", "Send Server A: .*Maya", "Send Server B: .*20 EUR"],
+        ["an awaited removal"] =
+            ["Ann's reload showed 20 EUR", "Send Server A", "Deliver Server B: .*after the change"],
+        ["saving nothing"] = ["the database had 20 EUR", "Send Server A"],
+    };
+
     [Fact]
     [Trait("Runs", "InCi")]
     public void Check_WithoutACache_FailsOnTheLoad()
@@ -62,6 +70,7 @@ public sealed class PriceCacheRepairTests() : RepairTests<Action<Service>>(Chapt
         });
 
         Assert.Contains(OldPrice, result.Message);
+        Assert.Contains("EUR instead of", result.Got);
     }
 
     [Fact]

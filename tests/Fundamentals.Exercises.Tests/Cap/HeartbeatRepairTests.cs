@@ -28,6 +28,13 @@ public sealed class HeartbeatRepairTests() : RepairTests<Parts>(Chapter02.Repair
             (async app => !(await AskAll<bool>(app, app.Name)).Contains(false), Vote)),
     };
 
+    private protected override Dictionary<string, string[]> Harms => new()
+    {
+        [StartingBug] = ["Bob in Tokyo and Ann in Oslo each got a ticket", "Send Tokyo: Bob", "Send Oslo: Ann"],
+        ["every vote"] = ["nobody got a ticket", "Deliver Ann: .*Tokyo .false", "Deliver Bob: .*Tokyo .true"],
+        ["selling only to Ann"] = ["Bob in Paris heard “Sold out”"],
+    };
+
     [Theory]
     [InlineData("Paris", "While Paris is cut off, Bob gets none in Tokyo.")]
     [InlineData("Oslo", "While Oslo is cut off, Ann gets none in Paris.")]

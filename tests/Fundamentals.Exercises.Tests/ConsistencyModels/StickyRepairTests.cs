@@ -48,6 +48,13 @@ public sealed class StickyRepairTests() : RepairTests<Parts>(Chapter04.RepairSti
             Original with { Load = (_, _) => Task.FromException<string>(new TimeoutException()) }),
     };
 
+    private protected override Dictionary<string, string[]> Harms => new()
+    {
+        [StartingBug] = ["saved “Oak St”.* showed “Elm St”", "Send Primary", "Send Replica B"],
+        ["waiting for either"] = ["showed “Elm St”", "Send Primary", "Send Replica A"],
+        ["refusing to load"] = ["Ann was still waiting for her reload"],
+    };
+
     [Theory]
     [InlineData("a token", "Second goal met")]
     [InlineData("only the primary", "Her reload reaches the primary even when nothing fails")]

@@ -20,6 +20,15 @@ public sealed class StockCheckoutTests() : RepairTests<Action<Service>>(Chapter1
         ["selling nothing"] = ("a good order is paid", shop => shop.Map("buy", () => { })),
     };
 
+    private protected override Dictionary<string, string[]> Harms => new()
+    {
+        [StartingBug] = ["not in the ledger.* a copy is reserved", "Send Shop: .*reserved"],
+        ["releasing last"] = ["canceled.* a copy is reserved", "Send Shop: .*reserved", "Send Shop: .*canceled"],
+        ["a new key each time"] = ["key “[0-9]+”, and again with “[0-9]+”", "Send Shop: .*key", "Send Shop: .*key"],
+        ["asking after three timeouts"] =
+            ["canceled, her card was charged", "Send Shop: .*when it arrives", "Send Shop: .*canceled"],
+    };
+
     private static Action<Service> Shop(
         bool reservesFirst = false, bool releasesLast = false, bool hasJob = true, bool isKeyRandom = false,
         bool needsCopy = true, int attempts = -1) => shop =>

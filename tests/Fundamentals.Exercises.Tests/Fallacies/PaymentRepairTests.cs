@@ -1,4 +1,5 @@
 using Fundamentals.Exercises.Tests.Repairs;
+using Fundamentals.Faults;
 using Fundamentals.Histories;
 using Fundamentals.Simulator;
 using Parts = (
@@ -36,6 +37,35 @@ public sealed class PaymentRepairTests() : RepairTests<Parts>(Chapter01.RepairPa
         ["one charge in all"] = ("without a charge",
             (CallOnce, PassOn, (db, charges) => db.Map((string key) => Add(charges, key, charges.Count == 0)))),
     };
+
+    private protected override Dictionary<string, string[]> Harms => new()
+    {
+        [StartingBug] = ["2 charges for order 7", "Deliver ledger: .*pay-1", "Deliver ledger: .*again.*pay-2"],
+        ["a key that's saved too early"] =
+        [
+            "confirmed order 7 .* no charge",
+            "Send pay-1: .*doesn't get it",
+            "Send pay-1: .*without calling the ledger",
+        ],
+        ["not waiting for the ledger"] = ["no charge", "Send pay-1: .*doesn't get it", "Send pay-1: .*responds while"],
+        ["one charge in all"] = ["order 8 .* only “order 7”", "Deliver ledger: .*doesn't add", "Send pay-1"],
+        ["refusing everyone"] = ["waiting for Ann's payment.*“pay-1 failed: No”", "Send pay-1: .*error"],
+    };
+
+    [Fact]
+    public void FindHarm_TwoChargesAtTheEndOfAPause_MarksEach() => AssertStagedHarm(
+        Original,
+        new(new ScheduledFault(Fault.Pause("ledger"), At: 10.Milliseconds, For: 400.Milliseconds)),
+        "2 charges",
+        "Deliver ledger: .*pay-1",
+        "Deliver ledger: .*pay-2");
+
+    [Fact]
+    public void FindHarm_AServerThatNeverResponds_MarksTheLastTimeout() => AssertStagedHarm(
+        (CallOnce, app => app.Map((string _) => app.Delay(1.Hours)), Charge),
+        FaultSchedule.Empty,
+        "shop was still waiting for Ann's payment, and the last failure was a timeout",
+        "Timeout shop: .*pay-1");
 
     [Fact]
     [Trait("Runs", "InCi")]

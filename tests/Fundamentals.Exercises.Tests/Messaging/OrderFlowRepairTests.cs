@@ -1,4 +1,5 @@
 using Fundamentals.Exercises.Tests.Repairs;
+using Fundamentals.Faults;
 using Fundamentals.Messaging;
 using Fundamentals.Simulator;
 using Parts = (
@@ -34,7 +35,37 @@ public sealed class OrderFlowRepairTests() : RepairTests<Parts>(Chapter12.Repair
         ["clearing what was read last"] = (Lost, (ClearLastBatch, Original.Relay, Model.Warehouse)),
     };
 
+    private protected override Dictionary<string, string[]> Harms => new()
+    {
+        [StartingBug] = ["Dune #8 was deleted .* never published", "Send relay", "Deliver orders: .*deletes Dune #8"],
+        ["only the relay"] = ["packed Dune #7", "Deliver warehouse: .*message 1", "Deliver warehouse: .*message 3"],
+        ["the order as the key"] = ["got Emma #7 and didn't pack it", "Deliver warehouse: .*message 2"],
+        ["not waiting for the queue"] = ["never reached the queue", "Send relay: This publish", "Deliver orders"],
+        ["deleting as many as were read"] =
+            ["Dune #8 was deleted", "Deliver orders: .*first delivery", "Deliver orders: A duplicate"],
+    };
+
     private static Parts Model => (Database, ForEachLine(PublishThenDelete), PackOncePer(line => line));
+
+    [Fact]
+    public void FindHarm_WithTheReadersOwnShow_StillFindsTheDeletion()
+    {
+        var design = Original with { Database = Original.Database + ((db, _) => db.Show(() => "mine")) };
+
+        AssertStagedHarm(design, FaultSchedule.Empty, "Dune #8 was deleted", "Send relay", "Deliver orders");
+    }
+
+    [Fact]
+    public void FindHarm_WithMessagesThatHideTheirLines_BlamesNoStep()
+    {
+        var relay = ForEachLine(async (app, line) =>
+        {
+            await app.Call("queue", new Publish(new[] { line }));
+            await app.Call("orders", new Delete(line));
+        });
+
+        AssertStagedHarm(Model with { Relay = relay }, FaultSchedule.Empty, "Dune #7 was never packed");
+    }
 
     [Fact]
     [Trait("Runs", "InCi")]

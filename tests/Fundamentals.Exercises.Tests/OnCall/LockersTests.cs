@@ -43,6 +43,12 @@ public sealed class LockersTests() : RepairTests<Parts>(Chapter18.RepairLockers,
         ["refusing everyone"] = ("served", (FailOver(500), Database((_, _) => throw new UnavailableException("Full")))),
     };
 
+    private protected override Dictionary<string, string[]> Harms => new()
+    {
+        [StartingBug] = ["Locker 1 .* parcel 81 and parcel 82", "Send db 2: Ann", "Send db 1: Bob"],
+        ["more lockers"] = ["Locker 101 was given to parcel 81", "Send db 2"],
+    };
+
     [Theory]
     [InlineData("no failover", "While db 1 is down, Ann's locker waits for it.")]
     [InlineData("odd and even", "Second goal met")]

@@ -44,6 +44,14 @@ public sealed class PhoneNumbersTests() : RepairTests<Parts>(Chapter18.RepairPho
         ["staying on the old ring"] = ("new servers", Store(ring: PhoneNumbers.OldRing)),
     };
 
+    private protected override Dictionary<string, string[]> Harms => new()
+    {
+        [StartingBug] =
+            ["saved “555-0199”.* showed “555-0100”", "Send api: api sends “555-0100”", "Deliver api: api loads"],
+        ["writing the move to one"] = ["showed “none”", "Deliver api: .*rebalancing", "Deliver api: .*db 5, db 4"],
+        ["staying on the old ring"] = ["called db 3, db 1, db 2", "Send api"],
+    };
+
     [Fact]
     public void AnnsKey_KeepsOnlyItsOldOwner() => Assert.Equal(
         [PhoneNumbers.OldRing.NodeFor(PhoneNumbers.AnnsKey)],

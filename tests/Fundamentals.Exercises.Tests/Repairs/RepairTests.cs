@@ -1,4 +1,6 @@
 using Fundamentals.Exercises.Repairs;
+using Fundamentals.Faults;
+using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Tests.Repairs;
 
@@ -6,16 +8,21 @@ namespace Fundamentals.Exercises.Tests.Repairs;
 public abstract class RepairTests<TDesign>(Exercise<Func<TDesign>> exercise, string harm)
     where TDesign : notnull
 {
+    protected const string StartingBug = "the starting bug";
+
     protected TDesign Original => ((RepairIt<TDesign>)exercise).Original;
 
     private protected abstract Dictionary<string, TDesign> Sound { get; }
 
     private protected abstract Dictionary<string, (string, TDesign)> Tempting { get; }
 
+    /// <summary>Gets patterns for the damage of the starting bug and of some tempting designs, by name.</summary>
+    private protected virtual Dictionary<string, string[]> Harms => [];
+
     [Fact]
     public void Check_TheOriginal_DrawsTheHarm()
     {
-        var result = Check(Original);
+        var result = CheckWithHarm(StartingBug, Original);
 
         Assert.Contains(harm, result.Message);
         Assert.Contains(harm, result.Diagram!.AltText);
@@ -31,16 +38,47 @@ public abstract class RepairTests<TDesign>(Exercise<Func<TDesign>> exercise, str
 
     [Fact]
     [Trait("Runs", "InCi")]
-    public void Check_TemptingRepairs_FailWithAPicture() => AssertNone(
-        from repair in Tempting
-        let result = Check(repair.Value.Item2)
-        where result is not { Status: CheckStatus.Wrong, Diagram: not null } || !result.Message.Contains(repair.Value.Item1)
-        select $"{repair.Key}: {result.Message}");
+    public void Check_TemptingRepairs_FailWithAPicture()
+    {
+        Assert.Empty(Harms.Keys.Except([StartingBug, .. Tempting.Keys]));
+        Assert.All(Tempting.Keys, name =>
+        {
+            var (rule, design) = Tempting[name];
+
+            var result = CheckWithHarm(name, design);
+
+            Assert.Contains(rule, result.Message);
+            Assert.Equal(CheckStatus.Wrong, result.Status);
+            Assert.NotNull(result.Diagram);
+        });
+    }
 
     protected CheckResult Check(TDesign design)
     {
         using var folder = new Folder();
         return exercise.Check(() => design, folder.Options);
+    }
+
+    /// <summary>Plays the story once under given faults, without a search, and checks its damage.</summary>
+    protected void AssertStagedHarm(TDesign design, FaultSchedule faults, params string[] patterns)
+    {
+        var sim = new Simulation(seed: 1);
+        var run = new Shoppers(sim) { Faults = faults };
+        sim.RecordState();
+        sim.At(TimeSpan.Zero, () => faults.Install(sim));
+        sim.Eventually("every customer is served", run.AreServed);
+        ((RepairIt<TDesign>)exercise).Scenario!(run, design);
+        FailedRepair.AssertHarm(run.FindHarm(), sim.Trace, patterns);
+    }
+
+    private CheckResult CheckWithHarm(string name, TDesign design)
+    {
+        var (result, trace) = FailedRepair.Of((RepairIt<TDesign>)exercise, design);
+        if (trace is null)
+            Assert.DoesNotContain(name, Harms);
+        else
+            FailedRepair.AssertHarm(result.Harm, trace, Harms.GetValueOrDefault(name));
+        return result;
     }
 
     private static void AssertNone(IEnumerable<string> problems)

@@ -1,4 +1,5 @@
 using Fundamentals.Exercises.Tests.Repairs;
+using Fundamentals.Faults;
 using Fundamentals.Simulator;
 using Parts = (
     System.Action<Fundamentals.Simulator.Service> Primary,
@@ -42,6 +43,25 @@ public sealed class CartRepairTests() : RepairTests<Parts>(Chapter00.RepairCart,
         ["refusing writes"] = ("Ann can save", Model.Build() with { Primary = RefusingPrimary }),
     };
 
+    private protected override Dictionary<string, string[]> Harms => new()
+    {
+        [StartingBug] =
+            ["1 book on left, but no books on right", "Deliver left: .*1 book", "Send left: .*never arrives"],
+        ["awaiting the retries"] = ["no books on right", "Deliver left", "Send left: .*never arrives"],
+        ["no version check"] = ["from 3 books to no books", "Deliver right: .*stores 3", "Deliver right: .*replaces"],
+        ["the larger cart wins"] = ["4 books on left, but 5", "Deliver left", "Deliver right: right gets 4 books"],
+        ["ignoring writes"] = ["save of 1 book succeeded", "Send left"],
+        ["refusing writes"] = ["save of 1 book failed", "Send left"],
+    };
+
+    [Fact]
+    public void FindHarm_AWriteDuringTheAwaitOfADirtyFlag_MarksTheWriteAndTheResponse() => AssertStagedHarm(
+        Model.Build() with { Primary = PrimaryWithDirtyFlag },
+        new(new ScheduledFault(Fault.Pause("left"), At: 5.Seconds, For: 2.Seconds)),
+        "2 books on left, but 1 book on right",
+        "Deliver left: left stores 2 books",
+        "Deliver left: left hears from right");
+
     [Fact]
     [Trait("Runs", "InCi")]
     public void Check_CostlyRepairs_PassButMissTheSecondGoal()
@@ -49,6 +69,24 @@ public sealed class CartRepairTests() : RepairTests<Parts>(Chapter00.RepairCart,
         Assert.Contains("Second goal met", Check(Model.Build()).Message);
         Assert.Contains("still sending", Check(Periodic.Build()).Message);
         Assert.Contains("fails without right", Check((Model with { WaitsForRight = true }).Build()).Message);
+    }
+
+    private static void PrimaryWithDirtyFlag(Service db)
+    {
+        var held = new Copy("", Version: 0);
+        var isDirty = false;
+        db.Map((Save save) =>
+        {
+            held = new Copy(save.Value, held.Version + 1);
+            isDirty = true;
+        });
+        db.Every(5.Seconds, async () =>
+        {
+            if (isDirty)
+                await db.Call("right", held);
+            isDirty = false;
+        });
+        db.Show(() => held);
     }
 
     private static void RefusingPrimary(Service db)
