@@ -26,7 +26,7 @@ public sealed class StockCheckoutTests() : RepairTests<Action<Service>>(Chapter1
         ["releasing last"] = ["canceled.* a copy is reserved", "Send Shop: .*reserved", "Send Shop: .*canceled"],
         ["a new key each time"] = ["key “[0-9]+”, and again with “[0-9]+”", "Send Shop: .*key", "Send Shop: .*key"],
         ["asking after three timeouts"] =
-            ["canceled, her card was charged", "Send Shop: .* s later", "Send Shop: .*canceled"],
+            ["canceled, her card was charged", "Send Shop: .*when it arrives", "Send Shop: .*canceled"],
     };
 
     private static Action<Service> Shop(
