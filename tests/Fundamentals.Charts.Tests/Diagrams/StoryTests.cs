@@ -32,7 +32,8 @@ public sealed class StoryTests
     public void Story_WithTheSameOutcomeForAnotherReason_GivesWayToTheFacts() =>
         Assert.All(Draw(Run(sim => sim.Faults.Hold("Paris", "Tokyo")), Stale), diagram =>
         {
-            Assert.StartsWith(Outcome, diagram.AltText);
+            Assert.Contains("Bob misses a write", diagram.AltText);
+            Assert.DoesNotContain("misses the cart", diagram.AltText);
             Assert.DoesNotContain("can't know", diagram.AltText);
             Assert.Contains("(cut off)", Untold(diagram));
         });

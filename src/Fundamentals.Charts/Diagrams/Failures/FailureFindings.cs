@@ -59,15 +59,15 @@ internal sealed class FailureFindings
         var races = new Races(_run, harm, _struck);
         var race = _run.Trace.Nodes.Contains(harm.Node) ? races.Find() : FindOverwrite();
         var firstTime = _run.Harm is { Marks.Count: > 1 } ? null : races.FirstTime();
-        Finding?[] order = race is [] ? [races.MissedNews(), firstTime] : [.. race];
+        Finding?[] order = race ?? races.MissedNews() ?? (firstTime is null ? [] : [firstTime]);
         return [reactions.WrongClock(), .. order, .. TimeoutsOf(reactions)];
     }
 
     private List<Finding?> LinksFromFaults()
     {
         var reactions = new Reactions(_run, causes: []);
-        var overwrite = FindOverwrite();
-        Finding?[] results = overwrite is [] ? [reactions.ChangedResponse(_struck), FindUndelivered()] : [.. overwrite];
+        Finding?[]? results = FindOverwrite();
+        results ??= [reactions.ChangedResponse(_struck), FindUndelivered()];
         return [reactions.WrongClock(), .. results, .. TimeoutsOf(reactions)];
     }
 
@@ -75,26 +75,25 @@ internal sealed class FailureFindings
         reactions.Timeouts(_struck).Take(Math.Max(1, _faults.Count));
 
     // This says how a node came by its last value. Nothing shows that the value is wrong, so it isn't red.
-    private Finding[] FindOverwrite()
+    private Finding[]? FindOverwrite()
     {
         if (_run.Harm is not null)
-            return [];
-        foreach (var write in _run.Trace.Nodes.Select(LastWriteTo).OfType<Flight>())
+            return null;
+        foreach (var write in _run.Trace.Nodes.SelectMany(LastWritesTo))
         {
             var race = new Races(_run, write.Arrival, _struck).Find();
             if (race is [.., var rival] && _traffic.FlightOf(rival.Event)!.Name == write.Name)
                 return [.. race, new(write.Arrival, $"Then {_run.Handling(write)}.")];
         }
 
-        return [];
+        return null;
     }
 
     // A lost update may write the value that is there already, and so change nothing.
-    private Flight? LastWriteTo(string node)
-    {
-        var name = _traffic.HandledBy(node).LastOrDefault(_run.MayWrite)?.Name;
-        return _traffic.HandledBy(node).LastOrDefault(flight => flight.Name == name);
-    }
+    private IEnumerable<Flight> LastWritesTo(string node) => _traffic.HandledBy(node)
+        .GroupBy(flight => flight.Name)
+        .Where(kind => kind.Any(_run.MayWrite))
+        .Select(kind => kind.Last());
 
     private Finding? FindUndelivered()
     {

@@ -26,16 +26,16 @@ internal sealed class FailureScene
         _relevance = new(run, findings);
         _decisive = [.. _relevance.Decisive.Select(flight => flight.Sent.Id)];
         var ends = _relevance.Decisive.SelectMany(flight => new[] { flight.Message.From, flight.Message.To });
-        var whole = Scene.Of(run.Trace.Where(happened => happened.Id <= run.Events.Count), new()
+        var involved = findings.Select(finding => finding.Event.Node).Concat(ends).Intersect(run.Trace.Names);
+        var part = run.Trace.Where(happened => happened.Id <= run.Events.Count);
+        var options = new LifelineOptions { Involved = [.. involved], Routine = _ => false };
+        var whole = Scene.Of(part, options, findings.Where(finding => finding.IsHarm));
+        var from = run.Events is [{ Kind: TraceKind.Fault }, ..] ? TimeSpan.Zero : whole.From;
+        whole = KeepNearestNotes(whole.Spanning(from, run.End)) with
         {
-            EndsAt = run.End,
-            Involved = [.. findings.Select(finding => finding.Event.Node).Concat(ends).Intersect(run.Trace.Names)],
-            Emphasize = _ => false,
-            Routine = _ => false,
-            ExplainHarm = happened =>
-                findings.Find(finding => finding.IsHarm && finding.Event.Id == happened.Id)?.Text,
-        });
-        whole = KeepNearestNotes(whole);
+            Proportions = Proportions.Roomy,
+            FaintKey = "Other traffic is faint and thinned out.",
+        };
 
         // Around a partition, the scene has already put each side's lines together.
         var keepsOrder = run.Trace.Homes.Count > 0 && whole.Faults.Any(span => Barriers.IsBetweenNodes(span.Fault));
@@ -43,22 +43,22 @@ internal sealed class FailureScene
     }
 
     /// <summary>Builds the scene with as many labeled messages as there is room for.</summary>
-    public Scene Fit()
+    public (Scene Scene, List<Callout> Callouts) Fit()
     {
         var smallest = With(_relevance.Decisive.Count);
-        var allowed = TimeAxis.ByEvents(smallest, []) is { Fits: false } wide ? wide.Right + ExtraWidth : 0;
+        var allowed = TimeAxis.ByEvents(smallest.Scene, []) is { Fits: false } wide ? wide.Right + ExtraWidth : 0;
         for (var messages = _relevance.Ranked.Count; messages > _relevance.Decisive.Count; messages--)
         {
-            var scene = With(messages);
+            var (scene, callouts) = With(messages);
             var axis = TimeAxis.ByEvents(scene, []);
             if (axis.Fits || axis.Right <= allowed)
-                return scene;
+                return (scene, callouts);
         }
 
         return smallest;
     }
 
-    private Scene With(int messages)
+    private (Scene Scene, List<Callout> Callouts) With(int messages)
     {
         var labeled = _relevance.Ranked.Take(messages).ToList();
         var hops = ChooseHops([.. labeled.Select(flight => flight.Sent.Id)]);
@@ -74,7 +74,7 @@ internal sealed class FailureScene
             });
         }
 
-        return scene with { Told = callouts, ShortBars = ShortBars.Of(scene) };
+        return (scene with { ShortBars = ShortBars.Of(scene) }, callouts);
     }
 
     // An arrow's sentence goes near its head, so one about its sending, or a second one, gets a mark on the line.
@@ -94,7 +94,7 @@ internal sealed class FailureScene
         var mark = new Remark(finding.Event.Node, finding.Event.At, Text: "", Action: "")
         {
             EventId = finding.Event.Id,
-            Why = new(finding.Text, finding.IsHarm),
+            Why = finding,
             IsBare = true,
         };
         scene.Remarks.Add(mark);
@@ -129,7 +129,11 @@ internal sealed class FailureScene
             .DistinctBy(note => (note.Line, note.Text))
             .Take(MaxNotes)
             .OrderBy(note => note.EventId)
+            .Select(note => note with { IsAside = note.At < scene.To && IsBulky(note) })
             .ToList();
         return scene with { Remarks = nearest, OmittedNotes = notes.Count - nearest.Count };
+
+        // The picture needs its width for messages.
+        bool IsBulky(Remark note) => note.Text.Length > Remarks.MaxLabel || scene.Holdings.Has(note.Line);
     }
 }

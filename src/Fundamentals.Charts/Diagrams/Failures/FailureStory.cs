@@ -24,28 +24,30 @@ internal static class FailureStory
         Trace trace, string failure, FaultSchedule faults, Harm? harm = null, bool followsVerdict = false)
     {
         var run = new FailedRun(trace, failure, harm);
-        var scene = new FailureScene(run, new FailureFindings(run).Find()).Fit();
-        var drawing = new Drawing(scene, Arrange(scene));
+        var (scene, callouts) = new FailureScene(run, new FailureFindings(run).Find()).Fit();
+        var drawing = new Drawing(scene, Arrange(scene, callouts));
         return followsVerdict
-            ? drawing.Draw($"The run {Circumstances(faults)}", verdict: null)
+            ? drawing.Draw($"The run {Circumstances(run, faults)}", verdict: null)
             : drawing.Draw(TitleOf(run, failure), new(Verdict(run, failure, faults), IsHarm: false));
     }
 
     // The sentences are either all beside their events or all below the picture, so that the eye needn't jump.
-    private static Layout Arrange(Scene scene)
+    private static Layout Arrange(Scene scene, List<Callout> callouts)
     {
         var axis = TimeAxis.ByEvents(scene, []);
-        var inside = Spacing.Choose(scene, axis);
+        var inside = Spacing.Choose(scene, callouts, axis);
         var isClear = inside.Listed is [] && inside.Misfits.Sum(misfit => misfit.Weight) <= MaxMisfit;
-        return isClear ? inside : Spacing.Choose(scene with { ListsSentences = true }, axis);
+        var listing = scene with { Proportions = scene.Proportions with { SentencesInside = 0 } };
+        return isClear ? inside : Spacing.Choose(listing, callouts, axis);
     }
 
-    private static string Circumstances(FaultSchedule faults)
+    private static string Circumstances(FailedRun run, FaultSchedule faults)
     {
         var lateStarts = faults.Faults.Select(each => each.Fault)
             .Where(fault => fault.Kind is FaultKind.LateStart).ToList();
         var count = (faults.Faults.Count - lateStarts.Count) switch
         {
+            0 when Incident.Of(run.Trace) is not [] => "on an unreliable network",
             0 => "without any fault",
             1 => "with one fault",
             var several => $"with {several} faults",
@@ -57,9 +59,9 @@ internal static class FailureStory
     private static string Verdict(FailedRun run, string failure, FaultSchedule faults)
     {
         if (run.Violation is not null)
-            return $"Invariant broken {Circumstances(faults)}.";
+            return $"Invariant broken {Circumstances(run, faults)}.";
         var isInTitle = run.Trace.Failure is null && failure.Length <= MaxTitle;
-        return $"The run fails {Circumstances(faults)}.{(isInTitle ? "" : $" {Font.Clean(failure, Finding.MaxLetters)}")}";
+        return $"The run fails {Circumstances(run, faults)}.{(isInTitle ? "" : $" {Font.Clean(failure, Finding.MaxLetters)}")}";
     }
 
     // A long failure is usually an exception inside others, and the innermost one's first sentence says the most.

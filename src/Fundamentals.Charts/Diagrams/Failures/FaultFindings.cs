@@ -19,7 +19,15 @@ internal sealed class FaultFindings(FailedRun run)
         var aimed = run.Trace.Strikes
             .Where(strike => strike.Fault.Kind is not FaultKind.Crash && _traffic.FlightOf(strike.Sent) is not null)
             .Select(strike => ExplainStrike(strike.Sent, strike.Fault));
-        return [.. lasting.Concat(aimed).OrderBy(finding => finding.Event.Id)];
+
+        // In a staged run, a rule or a lossy link can strike messages too.
+        var staged =
+            from incident in Incident.Of(run.Trace)
+            where incident.Flight is not null && incident.Event.Id <= run.Events.Count
+            let flight = incident.Flight!
+            where !flight.IsUnsent && !run.Trace.Strikes.Exists(strike => strike.Sent.Message!.Id == flight.Message.Id)
+            select new Finding(incident.Event, $"Fault: {incident.Text}", flight);
+        return [.. lasting.Concat(aimed).Concat(staged).OrderBy(finding => finding.Event.Id)];
     }
 
     private Finding ExplainStrike(TraceEvent sent, Fault fault)

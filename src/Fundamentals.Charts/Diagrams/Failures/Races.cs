@@ -15,15 +15,10 @@ internal sealed class Races(FailedRun run, TraceEvent step, List<Flight> struck)
     private readonly Flight? _handled = step.Kind is TraceKind.Deliver ? run.Traffic.FlightOf(step) : null;
 
     /// <summary>Finds a write that the step's own write didn't know of. That write's sentence comes last.</summary>
-    public Finding[] Find()
-    {
-        if (_handled is not { } write)
-            return [];
-        return OutdatedRead(write) ?? Overtaking(write) ?? [];
-    }
+    public Finding[]? Find() => _handled is { } write ? OutdatedRead(write) ?? Overtaking(write) : null;
 
     /// <summary>Finds a node that acted on the way to the step while a fault kept a message from it.</summary>
-    public Finding? MissedNews()
+    public Finding[]? MissedNews()
     {
         var findings =
             from request in _path
@@ -31,8 +26,7 @@ internal sealed class Races(FailedRun run, TraceEvent step, List<Flight> struck)
             let missing = _traffic.All.FindLast(flight => IsMissingAt(flight, request.Arrival) && IsHeldUp(flight))
             where missing is not null
             orderby _traffic.AnswerTo(request) is { } answer && IsOnPath(answer) descending
-            let text = $"{Acting(request)} without having seen {Owned(missing)}."
-            select new Finding(request.Arrival, text, missing, _traffic.AnswerTo(request));
+            select ExplainMissed(request, missing);
         return findings.FirstOrDefault();
     }
 
@@ -87,6 +81,15 @@ internal sealed class Races(FailedRun run, TraceEvent step, List<Flight> struck)
         .. _traffic.HandledBy(step.Node)
             .Where(flight => flight.ArrivesBefore(step) && run.MayWrite(flight) && !IsOnPath(flight)),
     ];
+
+    private Finding[] ExplainMissed(Flight request, Flight missing)
+    {
+        var text = $"{Acting(request)} without having seen {Owned(missing)}.";
+        var unaware = new Finding(request.Arrival, text, missing, _traffic.AnswerTo(request));
+        return missing.ArrivesBefore(step)
+            ? [unaware, new(missing.Arrival, $"Then {run.Handling(missing)}.")]
+            : [unaware];
+    }
 
     private Finding ExplainRead(Flight read, Flight write)
     {

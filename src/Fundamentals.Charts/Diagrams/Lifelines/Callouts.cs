@@ -42,18 +42,18 @@ internal static class Callouts
     /// <summary>Chooses the most important moments, and puts them in order of time.</summary>
     public static List<Callout> Of(Scene scene)
     {
-        var hops = scene.Hops.Where(hop => hop.IsDecisive && scene.Ends(hop))
+        var hops = scene.Hops.Where(hop => (hop.IsEmphasized || hop.IsNotable) && scene.Ends(hop))
             .GroupBy(hop => hop is { IsLost: true, IsLate: false, Why: null, Incident: null }
                 ? $"{hop.Sent.Ticks} {hop.Message.From} {hop.Label}" : $"{hop.Flight.Sent.Id}")
             .Select(same => same.Skip(1).Any() ? ExplainLostBroadcast([.. same]) : Explain(same.First(), scene));
         var remarks = scene.Remarks.Where(remark => remark.Why is not null || remark.Change is not null)
             .Select(remark => Explain(remark, scene));
         var best = ExplainFaults(scene).Concat(hops).Concat(remarks)
-            .GroupBy(callout => callout.Actor is { } actor && !scene.Options.IsChosen
+            .GroupBy(callout => callout.Actor is { } actor && !IsRequired(callout)
                 ? Words.Time(callout.At) + callout.Text[actor.Length..] : callout.Text)
             .Select(Merge).DistinctBy(callout => callout.Text)
             .OrderByDescending(callout => callout.IsHarm ? Authored : callout.Priority)
-            .Where((callout, i) => i < UsualCount || callout.Priority >= Notable || scene.Options.IsChosen);
+            .Where((callout, i) => i < UsualCount || callout.Priority >= Notable || IsRequired(callout));
         var told = InOrder(best.Take(MaxCount)).ToList();
         var shown = ChooseShown(told, scene.Options);
         var number = 0;
@@ -86,6 +86,9 @@ internal static class Callouts
     private static IEnumerable<Callout> InOrder(IEnumerable<Callout> callouts) =>
         callouts.OrderBy(callout => callout.At).ThenBy(callout => callout.EventId);
 
+    private static bool IsRequired(Callout callout) =>
+        callout is { Priority: Authored } or { Subject: Hop { IsEmphasized: true, Incident: null } };
+
     // Among equals, the sentences that lead up to the end, or to the last harm, matter most.
     private static List<Callout> ChooseShown(List<Callout> told, LifelineOptions options)
     {
@@ -96,10 +99,7 @@ internal static class Callouts
         if (options.MaxSentences is { } max)
             return [.. ranked.Take(max), .. faults.Where(fault => max > 0 && NeedsWords(fault))];
         return [.. faults, .. ranked.Where((callout, i) =>
-            IsChosen(callout) || i < (callout.Priority >= Notable ? MaxGenerated : 2))];
-
-        static bool IsChosen(Callout callout) =>
-            callout is { Priority: Authored } or { Subject: Hop { IsEmphasized: true, Incident: null } };
+            IsRequired(callout) || i < (callout.Priority >= Notable ? MaxGenerated : 2))];
 
         // The other faults' labels say all there is to say.
         static bool NeedsWords(Callout fault) =>
@@ -137,7 +137,7 @@ internal static class Callouts
         };
     }
 
-    private static Callout Tell(object subject, TimeSpan at, Explanation why) =>
+    private static Callout Tell(object subject, TimeSpan at, Finding why) =>
         new(subject, at, Authored, why.Text) { IsHarm = why.IsHarm };
 
     private static IEnumerable<Callout> ExplainFaults(Scene scene) =>
@@ -145,7 +145,7 @@ internal static class Callouts
         where span.Begin >= scene.From
         let fault = span.Fault
         let begin = scene.BeginOf(span)
-        select scene.Options.Explanation(begin) is { } why
+        select scene.Findings.GetValueOrDefault(begin.Id) is { } why
             ? Tell(span, span.Begin, why)
             : new Callout(span, span.Begin, 3, Incident.Describe(begin, scene.Trace.Whole))
             {
@@ -180,7 +180,7 @@ internal static class Callouts
             return ExplainChange(hop, hop.Ended, to, $"receives {message}", hop.Change, scene);
         var still = scene.Holdings.At(hop.Message.To, hop.Ended) switch
         {
-            _ when !hop.HasNoEffect && hop.Carries is null && hop.IsEmphasized != true => null,
+            _ when !hop.HasNoEffect && hop.Carries is null && !hop.IsEmphasized => null,
             null => null,
             { Text: null } => "stays empty",
             var held => $"still holds “{(held.Value is { } value ? Words.Text(value, held.LongTexts) : held.Label)}”",
@@ -218,8 +218,8 @@ internal static class Callouts
             return new Callout(subject, at, 3, loss) { Actor = actor, IsHarm = true };
         }
 
-        var isLost = before.Value is { } value && value != after.Value && !scene.Options.IsChosen
-            && subject is Hop { IsBetweenNodes: true } && !scene.Holdings.IsFirst(after)
+        var isLost = before.Value is { } value && value != after.Value
+            && subject is Hop { IsBetweenNodes: true, IsNotable: true } && !scene.Holdings.IsFirst(after)
             && scene.Holdings.Freshness.IsOnlyCopy(value);
         var text = $"{Effect(before, after)}{(isOld ? ", which is already out of date" : "")}."
             + (isLost ? $" No other replica ever held “{Words.Text(before.Value!, after.Value)}”." : "");

@@ -1,4 +1,3 @@
-using Fundamentals.Histories;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Charts.Diagrams;
@@ -10,7 +9,6 @@ internal sealed class Effects
     private readonly bool[] _hasEffect;
     private readonly bool[] _leadsToNews;
     private readonly HashSet<string> _nodes;
-    private readonly HashSet<long> _refused = [];
     private HashSet<long>? _awaited;
 
     public Effects(Trace trace)
@@ -23,14 +21,10 @@ internal sealed class Effects
         for (var id = _events.Count; id > 0; id--)
         {
             var happened = _events[id - 1];
-            var isResponse = happened.Kind == TraceKind.Send && !_nodes.Contains(happened.Message!.To);
+            var goesToClient = happened.Kind == TraceKind.Send && !_nodes.Contains(happened.Message!.To);
             _hasEffect[happened.Cause] = true;
-            _leadsToNews[happened.Cause] |= isResponse
+            _leadsToNews[happened.Cause] |= goesToClient
                 || (_leadsToNews[id] && happened.Kind is TraceKind.Send or TraceKind.Deliver);
-            if (happened.Message is { Body: Refusal { HadNoEffect: true }, Request: > 0 } refusal
-                && happened is { Kind: TraceKind.Send, Cause: > 0 }
-                && _events[(int)happened.Cause - 1].Message?.From == refusal.To)
-                _refused.Add(refusal.Request);
         }
     }
 
@@ -47,9 +41,6 @@ internal sealed class Effects
 
     /// <summary>Says whether the caller waited in vain for a message's call, instead of going on without it.</summary>
     public bool IsAwaited(Message message) => (_awaited ??= FindAwaited()).Contains(message.Request);
-
-    /// <summary>Says whether a request is refused on arrival, rather than after the node has tried.</summary>
-    public bool IsRefused(Message request) => request.Body is not Refusal && _refused.Contains(request.Request);
 
     // A client that acts on one response didn't need its other calls. A node's calls share an ID if sent together.
     private HashSet<long> FindAwaited()

@@ -4,7 +4,7 @@ using Fundamentals.Tracing;
 
 namespace Fundamentals.Charts.Diagrams;
 
-/// <summary>An author's sentence about an event, and whether the event is harm.</summary>
+/// <summary>A verdict, and whether it reports harm.</summary>
 internal sealed record Explanation(string Text, bool IsHarm)
 {
     /// <summary>Gives the invariants' verdict. Silence breaks none, so a pass names any client that waits.</summary>
@@ -38,8 +38,11 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
 
     public bool IsBetweenNodes { get; init; }
 
-    /// <summary>Gets whether the caller chose to emphasize it, or null if the choice is the diagram's.</summary>
-    public bool? IsEmphasized { get; init; }
+    /// <summary>Gets a value indicating whether a finding, a fault or the author has singled it out.</summary>
+    public bool IsEmphasized { get; init; }
+
+    /// <summary>Gets a value indicating whether it's one of the <see cref="Highlights"/>.</summary>
+    public bool IsNotable { get; init; }
 
     /// <summary>Gets a value indicating whether it's background traffic, such as gossip that carries no news.</summary>
     public bool IsRoutine { get; init; }
@@ -61,8 +64,8 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     /// <summary>Gets a value indicating whether it's a one-way message that left a receiver's state as it was.</summary>
     public bool HasNoEffect { get; init; }
 
-    /// <summary>Gets the author's sentence about it, if there is one.</summary>
-    public Explanation? Why { get; init; }
+    /// <summary>Gets the sentence about it, if there is one.</summary>
+    public Finding? Why { get; init; }
 
     /// <summary>Gets a value indicating whether it gives a client a value that was out of date when it asked.</summary>
     public bool IsStaleResponse { get; init; }
@@ -70,7 +73,7 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     /// <summary>Gets a value indicating whether it's drawn in red.</summary>
     public bool IsHarm { get; init; }
 
-    /// <summary>Gets a value indicating whether it's bold because a failure's explanation mentions it.</summary>
+    /// <summary>Gets a value indicating whether it's bold because a finding mentions it, or the author labels it.</summary>
     public bool IsEvidence { get; init; }
 
     /// <summary>Gets the fault that struck it, if the diagram must name that.</summary>
@@ -88,9 +91,6 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     public bool IsLate => Flight.Dropped?.Reason is DropReason.Late;
 
     public string Fate => IsLate ? " (too late)" : IsLost ? " (lost)" : Flight.IsCopy ? " (duplicate)" : "";
-
-    public bool IsDecisive => IsEmphasized ?? (!IsRoutine
-        && (Change is not null || (IsLost && !IsSpare) || IsStaleResponse || HasNoEffect || Refusal is not null));
 
     public Hue Hue => Why is { IsHarm: true } ? Hue.Fault
         : Change?.After.Hue is { } hue && hue != Hue.Empty ? hue : Carries?.Hue ?? Hue.Neutral;

@@ -5,7 +5,8 @@ namespace Fundamentals.Charts.Diagrams;
 
 /// <summary>Finds which messages matter from what they did, so that it works for any protocol.</summary>
 internal sealed class HopClassifier(
-    List<Flight> flights, Trace trace, Holdings holdings, Effects effects, LifelineOptions options)
+    List<Flight> flights, Trace trace, Holdings holdings, Effects effects,
+    LifelineOptions options, Dictionary<long, Finding> findings)
 {
     // A kind of message that is sent more often than this is background traffic.
     private const int RoutineCount = 6;
@@ -15,31 +16,15 @@ internal sealed class HopClassifier(
     private readonly Dictionary<Kind, object> _lastTold = [];
     private readonly HashSet<Kind> _lostNews = [];
     private readonly Dictionary<Kind, int> _counts = [];
-    private readonly Dictionary<long, Flight> _requests = [];
-    private readonly HashSet<Flight> _parallelRequests = new(ReferenceEqualityComparer.Instance);
+    private readonly Traffic _traffic = new(trace.Whole);
+    private readonly HashSet<long> _mentioned =
+        [.. findings.Values.SelectMany(finding => finding.Evidence).OfType<Flight>().Select(flight => flight.Sent.Id)];
 
     public List<Hop> Classify()
     {
         foreach (var flight in flights)
             _counts[KindOf(flight)] = _counts.GetValueOrDefault(KindOf(flight)) + 1;
-
-        FindRequests();
         return flights.ConvertAll(Classify);
-    }
-
-    // A filtered trace may have left out a response's request.
-    private void FindRequests()
-    {
-        var latest = new Dictionary<string, Flight>(StringComparer.Ordinal);
-        foreach (var sent in trace.Whole.Events)
-        {
-            if (sent is not { Kind: TraceKind.Send, Message: { Request: > 0 } message } || _nodes.Contains(message.From))
-                continue;
-            var request = _requests[message.Request] = new Flight(message, sent, End: null);
-            if (latest.TryGetValue(message.From, out var previous) && previous.Sent.At == sent.At)
-                _parallelRequests.UnionWith([previous, request]);
-            latest[message.From] = request;
-        }
     }
 
     private Hop Classify(Flight flight)
@@ -47,27 +32,25 @@ internal sealed class HopClassifier(
         var (message, change) = (flight.Message, flight.Arrived ? holdings.ChangeBy(flight.End) : null);
         var held = holdings.At(message.From, flight.Sent.At) is { State.IsReplica: true } copy ? copy : null;
         var carries = held is not null && (IsBetweenNodes(flight) ? IsFirstLostNews(flight, held) : Returns(message, held));
-        var request = flight.Arrived && !_nodes.Contains(message.To) ? _requests.GetValueOrDefault(message.Request) : null;
+        var request = flight.Arrived && !_nodes.Contains(message.To) ? _traffic.CallOf(flight) : null;
         var isStale = request is not null && (holdings.Calls.IsStale(message)
             ?? (carries && held!.IsStaleAt(request.Sent.At) && held.IsStaleAt(flight.Sent.At)));
-        var why = options.Explanation(flight.End) ?? options.Explanation(flight.Sent);
-        var isEmphasized = why is not null ? true : options.Emphasize?.Invoke(message) ?? (options.IsChosen ? false : null);
+        var why = findings.GetValueOrDefault(flight.End?.Id ?? 0) ?? findings.GetValueOrDefault(flight.Sent.Id);
+        var isEmphasized = why is not null || options.Emphasize?.Invoke(message) is true;
+        var isMentioned = _mentioned.Contains(flight.Sent.Id);
         var refusal = flight.Arrived ? RefusalOf(flight) : null;
-        var isRoutine = refusal is null && isEmphasized != true
+        var isRoutine = refusal is null && !isEmphasized && !isMentioned
             && (options.Routine?.Invoke(message) ?? (IsBackground(flight, carries) && change is null && !isStale));
-
-        // The message at which an invariant breaks may only be the last that its receiver was waiting for.
-        var breaks = !options.IsChosen && (isStale || change is not null)
-            && flight.End?.Id is { } id && id == trace.Whole.Invariants?.Violation?.Step;
-        if ((breaks || why is { IsHarm: true }) && change is var (_, after))
+        if (why is { IsHarm: true } && change is var (_, after))
             after.Hue = Hue.Fault;
         return new Hop(flight, change)
         {
             IsBetweenNodes = IsBetweenNodes(flight),
             IsEmphasized = isEmphasized,
+            IsEvidence = isMentioned || options.Labeled?.Invoke(message) is true,
             IsRoutine = isRoutine,
             IsNoise = isRoutine && options.Routine is null && !options.ToScale && IsNoise(flight),
-            IsSpare = isEmphasized is null && flight.Dropped is not null && message.Request > 0
+            IsSpare = flight.Dropped is not null && message.Request > 0
                 && !(carries && IsBetweenNodes(flight)) && !effects.IsAwaited(message),
             Refusal = refusal,
             Carries = carries ? held : null,
@@ -77,8 +60,8 @@ internal sealed class HopClassifier(
 
             // A client that asks several replicas at once expects some of them to be behind, and a run's
             // invariants know best what is harm.
-            IsHarm = why?.IsHarm ?? (breaks || (isStale && !_parallelRequests.Contains(request!)
-                && trace.Whole.Invariants is not { Violation: null })),
+            IsHarm = why?.IsHarm ?? (isStale && !_traffic.IsParallel(request!)
+                && trace.Whole.Invariants is not { Violation: null }),
         };
     }
 
@@ -87,19 +70,16 @@ internal sealed class HopClassifier(
 
     private string? RefusalOf(Flight flight) => WithReason(Hop.Ignored, options.Ignored?.Invoke(flight.End!.Value))
         ?? WithReason("refused", options.Refused?.Invoke(flight.End!.Value))
-        ?? (effects.IsRefused(flight.Message) ? "refused" : null);
+        ?? (_traffic.IsRefused(flight) ? "refused" : null);
 
     private bool IsBackground(Flight flight, bool carries)
     {
         var (message, isFrequent) = (flight.Message, _counts[KindOf(flight)] > RoutineCount);
-        if (options.IsHandPicked)
-            return isFrequent && IsBetweenNodes(flight) && !carries;
         if (IsBetweenNodes(flight))
             return !carries && !effects.LeadsToNews(flight.End) && (isFrequent || IsIdleGossip(flight));
 
         // A client that polls is shown its first call, and each response that differs from the one before.
-        var call =
-            new Kind(message.From, message.To, (_requests.GetValueOrDefault(message.Request) ?? flight).Message.Body);
+        var call = new Kind(message.From, message.To, (_traffic.CallOf(flight) ?? flight).Message.Body);
         var isRepeat = Equals(_lastTold.GetValueOrDefault(call), message.Body);
         _lastTold[call] = message.Body;
         return isFrequent && isRepeat;

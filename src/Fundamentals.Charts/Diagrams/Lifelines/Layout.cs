@@ -12,9 +12,7 @@ internal sealed record Misfit(object Subject, double Weight, string? Text = null
 internal sealed class Layout
 {
     private const double Far = 110;
-    private const double Near = 40;
     private const double LineCost = 7;
-    private const int MaxSentencesInside = 3;
     private const int UncrowdedHops = 6;
 
     private static readonly Font SentenceFont = new(13);
@@ -58,7 +56,6 @@ internal sealed class Layout
     public List<Callout> Listed { get; } = [];
 
     public bool IsBold(Hop hop) => hop.IsHarm || hop.Refusal is not null || hop.IsEvidence
-        || _scene.Options.Labeled?.Invoke(hop.Message) == true
         || Callouts.Exists(callout => ReferenceEquals(callout.Subject, hop));
 
     public Ink InkOf(Hop hop) => hop.IsHarm ? Hue.Fault.Line
@@ -210,7 +207,7 @@ internal sealed class Layout
                 && other.Sent == hop.Sent && (FanOf(other) == same.Key
                     || (hop.IsLost && other.IsLost && (hop.Message.From, hop.Label) == (other.Message.From, other.Label)))))
                 continue;
-            var search = NewSearch(isBold ? Far : _scene.Told is null ? 0 : Near);
+            var search = NewSearch(isBold ? Far : _scene.Proportions.LabelReach);
             var count = isResponse ? same.DistinctBy(one => (one.Message.From, one.Ended)).Count() : 1;
             foreach (var one in same)
                 SearchLabel(
@@ -224,7 +221,7 @@ internal sealed class Layout
     }
 
     // The reader doesn't miss a label if the arrow's own numbered sentence has the same words.
-    private bool IsQuoted(Hop hop) => _scene.Told is { } told && told.Exists(callout =>
+    private bool IsQuoted(Hop hop) => Callouts.Where(callout => callout is { Number: > 0, Brief: null }).Any(callout =>
         ReferenceEquals(callout.Subject, hop) && callout.Text.Contains(hop.Label, StringComparison.Ordinal));
 
     private void SearchLabel(PlaceSearch search, Hop hop, string text, Font font)
@@ -250,9 +247,8 @@ internal sealed class Layout
         foreach (var callout in shown.OrderByDescending(callout => callout.IsHarm ? int.MaxValue : callout.Number))
         {
             var (search, text) = (NewSearch(Far), callout.Brief ?? callout.Text);
-            var isInside = _scene.Told is not null
-                ? !_scene.ListsSentences
-                : Captions.Count(caption => caption is { Number: > 0, Lines.Count: > 0 }) < MaxSentencesInside;
+            var placed = Captions.Count(caption => caption is { Number: > 0, Lines.Count: > 0 });
+            var isInside = placed < _scene.Proportions.SentencesInside;
             for (var breaks = 0; isInside && breaks < 4 && !(search.Best?.Cost <= LineCost * breaks); breaks++)
                 SearchSentence(search, callout, Caption.Split(text, breaks + 1), LineCost * breaks);
             if (isInside && search.Best is not { Cost: < 44 })
@@ -281,7 +277,7 @@ internal sealed class Layout
             SearchAtArrow(search, sentence, hop, callout.Brief ?? callout.Text, cost);
         if (callout.Subject is Remark { IsBare: true } decision)
             search.Around(sentence, Rows.BoxOf(decision), cost);
-        if (_scene.Told is not null && callout.Subject is FaultSpan span)
+        if (callout.Subject is FaultSpan span)
             Rows.BoxesOf(span).ToList().ForEach(box => search.Around(sentence, box, cost));
         if (LabelOf(callout.Subject) is not { } label)
             return;

@@ -1,4 +1,3 @@
-using Fundamentals.Charts.Diagrams;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Charts;
@@ -83,30 +82,11 @@ public sealed record LifelineOptions
     /// <summary>Gets the periods to mark on the lines, such as leases. Default: none.</summary>
     public IReadOnlyList<LifelinePeriod> Periods { get; init; } = [];
 
-    /// <summary>Gets a value indicating whether the author, not the diagram, chooses the numbered moments.</summary>
-    internal bool IsChosen => IsHandPicked || Narration is { Told.Count: > 0 };
-
-    /// <summary>Gets a value indicating whether functions choose them. Unlike a story, those also keep more noise.</summary>
-    internal bool IsHandPicked => Emphasize is not null || Explain is not null || ExplainHarm is not null;
-
-    internal Narration? Narration { get; init; }
-
     /// <summary>Gets which messages are bold and labeled, without a number or a sentence.</summary>
     internal Func<Message, bool>? Labeled { get; init; }
 
     /// <summary>Gets the nodes and clients that have a line, even if they're idle or there are too many.</summary>
     internal IReadOnlyList<string> Involved { get; init; } = [];
-
-    /// <summary>Gets the time at which the picture stops, even if messages are in flight.</summary>
-    internal TimeSpan? EndsAt { get; init; }
-
-    internal Explanation? Explanation(TraceEvent? happened) => happened switch
-    {
-        { } known when Narration?.Explain(known) is { } told => told,
-        { } known when ExplainHarm?.Invoke(known) is [_, ..] harm => new(Font.Clean(harm, 300), IsHarm: true),
-        { } known when Explain?.Invoke(known) is [_, ..] why => new(Font.Clean(why, 300), IsHarm: false),
-        _ => null,
-    };
 }
 
 /// <summary>A lease, a wait or any other period, drawn as a bar on one line, or as a bracket if it has bars.</summary>

@@ -15,7 +15,10 @@ public static class Lifelines
 {
     private const int MaxMessages = 40;
 
+    private static readonly LifelineOptions Defaults = new();
+
     /// <summary>Draws a scenario, with its <see cref="Simulation.Outcome"/> as the title, or else its faults.</summary>
+    /// <remarks>A run that breaks a rule, and that no story matches, is explained like a search's failure.</remarks>
     /// <param name="simulation">The simulation, after it has run.</param>
     /// <param name="options">The stories to tell, what to mark, and how to space time.</param>
     /// <exception cref="ArgumentException">The trace is off, or an option is invalid.</exception>
@@ -28,7 +31,16 @@ public static class Lifelines
             [var only] => Words.Sentence(only.Fault).TrimEnd('.'),
             var faults => $"A run with {faults.Count} faults",
         };
-        return Of(simulation.Trace, title, options);
+        options ??= Defaults;
+        var trace = simulation.Trace;
+        var narration = Narration.Of(trace, title, options.Stories);
+        var hasStory = options.Stories.Count > 0 && narration.Mismatch is null;
+
+        // With any other option, the author has arranged the picture, and it gets only the failure's sentences.
+        var isUnarranged = options with { Stories = Defaults.Stories } == Defaults;
+        return trace.IsOn && !hasStory && isUnarranged && simulation.Violation is { } violation
+            ? narration.Mark(FailureStory.Draw(trace, violation, simulation.Faults.Schedule))
+            : Of(trace, title, options);
     }
 
     /// <summary>
@@ -55,7 +67,7 @@ public static class Lifelines
         ArgumentException.ThrowIfNullOrWhiteSpace(title);
         if (!trace.IsOn)
             throw new ArgumentException("The trace is off. Set SimulationOptions.Trace to true.", nameof(trace));
-        options ??= new();
+        options ??= Defaults;
         if (options.MaxSentences < 0)
             throw new ArgumentException($"MaxSentences is {options.MaxSentences}. Use 0 or more.", nameof(options));
         if (options.Periods.FirstOrDefault(period => period.To < period.From) is { } backward)
@@ -68,13 +80,15 @@ public static class Lifelines
         }
 
         var narration = Narration.Of(trace, title, options.Stories);
-        var whole = Scene.Of(trace, options with { Narration = narration });
+        var whole = new Narrator(trace, options, narration).Tell();
         for (var limit = MaxMessages; ; limit = limit * 3 / 4)
         {
             var scene = whole.Shortened(limit);
             var axis = options.ToScale || limit == 1 ? TimeAxis.ToScale(scene) : TimeAxis.ByEvents(scene, []);
-            if (axis.Fits)
-                return narration.Mark(new Drawing(scene, Spacing.Choose(scene, axis)).Draw(narration.Title, Callouts.Verdict(scene)));
+            if (!axis.Fits)
+                continue;
+            var layout = Spacing.Choose(scene, Callouts.Of(scene), axis);
+            return narration.Mark(new Drawing(scene, layout).Draw(narration.Title, Callouts.Verdict(scene)));
         }
     }
 }

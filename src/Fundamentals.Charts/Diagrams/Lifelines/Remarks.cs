@@ -15,13 +15,16 @@ internal sealed record Remark(string Line, TimeSpan At, string Text, string Acti
 
     public bool IsRestart { get; init; }
 
-    public Explanation? Why { get; init; }
+    public Finding? Why { get; init; }
 
     /// <summary>Gets its place among the notes that led to the result, from 0, or null if it isn't one.</summary>
     public int? Rank { get; init; }
 
     /// <summary>Gets a value indicating whether it has no label, because only a sentence or a step tells it.</summary>
     public bool IsBare { get; init; }
+
+    /// <summary>Gets a value indicating whether its label goes beside its line, instead of widening the picture.</summary>
+    public bool IsAside { get; init; }
 
     public bool Repeats(Remark other) => Line == other.Line && At == other.At && Text == other.Text;
 }
@@ -34,24 +37,22 @@ internal static class Remarks
 
     private const string CallTimesOut = "call times out";
 
-    public static List<Remark> Of(Trace trace, Holdings holdings, Effects effects, LifelineOptions options)
+    public static bool IsOnOneLine(TraceEvent happened) =>
+        happened is { Kind: TraceKind.Note, Detail: not Client.Done } or { Kind: TraceKind.Timeout or TraceKind.Timer };
+
+    /// <summary>Lists the notes, the timeouts that a caller waited for, and the events that have a finding.</summary>
+    public static List<Remark> Of(Trace trace, Holdings holdings, Effects effects, Dictionary<long, Finding> findings)
     {
-        var rareTimers = options.IsChosen ? [] : FindRareTimers(trace.Whole);
-        var decisions = options.IsChosen ? [] : Decisions.Of(trace);
-        var ranks = decisions.Index().ToDictionary(entry => entry.Item.Id, entry => (int?)entry.Index);
-        var told = decisions.Select(note => note.Detail).ToHashSet();
         List<Remark> remarks = [];
-        foreach (var happened in trace.Events)
+        foreach (var happened in trace.Events.Where(IsOnOneLine))
         {
-            if (happened.Kind == TraceKind.Timeout && !options.IsHandPicked && !effects.IsAwaited(happened.Message!)
-                && options.Explanation(happened) is null)
+            var why = findings.GetValueOrDefault(happened.Id);
+            var isAwaited = happened.Kind is TraceKind.Timeout && effects.IsAwaited(happened.Message!);
+            if (why is null && happened.Kind is not TraceKind.Note && !isAwaited)
                 continue;
-            if (Of(happened, holdings, options, rareTimers) is not { } remark || remarks.TakeLast(2).Any(remark.Repeats))
-                continue;
-            var isTold = options is { IsChosen: true, EndsAt: null } || told.Contains(happened.Detail);
-            var isBare = remark.Text.Length > (isTold ? MaxLabel : Words.MaxValue) && remark.Why is null
-                && Decisions.Includes(happened, trace);
-            remarks.Add(remark with { Rank = ranks.GetValueOrDefault(happened.Id), IsBare = isBare });
+            var remark = Of(happened, holdings, why);
+            if (!remarks.TakeLast(2).Any(remark.Repeats))
+                remarks.Add(remark);
         }
 
         // A client whose result is a timeout would otherwise say so twice.
@@ -59,46 +60,22 @@ internal static class Remarks
             .ToHashSet();
         remarks.RemoveAll(remark =>
             remark is { Text: CallTimesOut, Why: null } && timeouts.Contains((remark.Line, remark.At)));
-        if (options.IsChosen || holdings.Restarts.Count == 0 || trace.Events is not [var first, .., var last])
-            return remarks;
-        foreach (var (before, after) in holdings.Restarts)
-        {
-            var restart = new Remark(after.Node, after.From, "restarts", "restarts") { IsRestart = true };
-            if (restart.At >= first.At && restart.At <= last.At)
-                remarks.Add(restart with { Change = (before, after) });
-        }
-
-        return [.. remarks.OrderBy(remark => remark.At)];
+        return remarks;
     }
 
-    // A timer that rarely fires, such as a flush, may matter although it sends nothing and changes nothing that is shown.
-    private static HashSet<long> FindRareTimers(Trace trace)
+    /// <summary>Removes the labels of long decisions that the numbered sentences already cover.</summary>
+    public static Scene HideLong(Scene scene, Func<TraceEvent, bool> isCovered)
     {
-        var (timers, counts) = (new HashSet<long>(), new Dictionary<string, int>(StringComparer.Ordinal));
-        foreach (var happened in trace.Events)
-        {
-            timers.Remove(happened.Cause);
-            if (happened.Kind == TraceKind.Timer && $"{happened.Detail}" is not ("timeout" or "retry") and var name
-                && (counts[name] = counts.GetValueOrDefault(name) + 1) <= trace.Nodes.Count)
-                timers.Add(happened.Id);
-        }
+        var covered = scene.Trace.Events.Where(note => Decisions.Includes(note, scene.Trace) && isCovered(note))
+            .Select(note => note.Id).ToHashSet();
+        return scene with { Remarks = scene.Remarks.ConvertAll(remark => remark with { IsBare = IsHidden(remark) }) };
 
-        timers.RemoveWhere(id => counts[$"{trace.Events[(int)id - 1].Detail}"] > trace.Nodes.Count);
-        return timers;
+        bool IsHidden(Remark note) => note is { Why: null, Text.Length: > MaxLabel } && covered.Contains(note.EventId);
     }
 
-    private static Remark? Of(TraceEvent happened, Holdings holdings, LifelineOptions options, HashSet<long> rareTimers)
+    public static Remark Of(TraceEvent happened, Holdings holdings, Finding? why)
     {
-        if (happened is not ({ Kind: TraceKind.Note, Detail: not Client.Done }
-            or { Kind: TraceKind.Timeout or TraceKind.Timer }))
-            return null;
-
-        // A timeout has the request as its message, and a sentence about that request isn't about the timeout.
-        var why = options.Explanation(happened.Kind == TraceKind.Timeout ? happened with { Message = null } : happened);
         var change = holdings.ChangeBy(happened);
-        if (happened.Kind == TraceKind.Timer && why is null
-            && (options.IsChosen || (change is null && !rareTimers.Contains(happened.Id))))
-            return null;
         if (why is { IsHarm: true } && change is var (_, after))
             after.Hue = Hue.Fault;
         var detail = Words.Text($"{happened.Detail}");

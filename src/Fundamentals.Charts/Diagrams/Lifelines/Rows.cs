@@ -13,7 +13,6 @@ internal sealed class Rows
     private const double PeriodHeight = 18;
     private const double BracketHeight = 14;
     private const double CopyOffset = 20;
-    private const int FailureGap = 56; // Room for a sentence of three lines.
 
     private readonly Scene _scene;
     private readonly double[] _ys;
@@ -38,8 +37,7 @@ internal sealed class Rows
         }
 
         var gap = scene.Lines.Count switch { <= 2 => 80, 3 => 62, 4 => 50, _ => 38 };
-        if (scene.Told is not null)
-            gap = Math.Max(gap, FailureGap);
+        gap = Math.Max(gap, scene.Proportions.MinGap);
         for (var row = 1; row < _ys.Length; row++)
         {
             var barrier = _barriers.Values.Any(rows => rows.Contains(row)) ? BarrierHeight + 18 : 0;

@@ -44,8 +44,11 @@ internal sealed partial record Scene
         .. Lines.Select(line => Variables(line).Select(held => held.From)),
     ];
 
-    private Remark Numbered(Remark note) =>
-        note with { Why = new(Decisions.Sentence(Trace.Whole.Events[(int)note.EventId - 1]), false), IsBare = true };
+    private Remark Numbered(Remark remark)
+    {
+        var note = Trace.Whole.Events[(int)remark.EventId - 1];
+        return remark with { Why = new(note, Decisions.Sentence(note)), IsBare = true };
+    }
 
     private Scene Window(TimeSpan from, int limit)
     {

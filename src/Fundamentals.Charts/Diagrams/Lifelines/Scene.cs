@@ -46,21 +46,24 @@ internal sealed partial record Scene(
     /// <summary>Gets the faults that no author has explained.</summary>
     public List<Incident> Incidents { get; private init; } = [];
 
-    /// <summary>Gets the sentences that explain a failure, or null if <see cref="Callouts"/> chooses them.</summary>
-    public List<Callout>? Told { get; init; }
+    /// <summary>Gets the findings by the IDs of their events.</summary>
+    public Dictionary<long, Finding> Findings { get; private init; } = [];
 
-    /// <summary>Gets a value indicating whether those sentences go below the picture.</summary>
-    public bool ListsSentences { get; init; }
+    public Proportions Proportions { get; init; } = Proportions.Compact;
+
+    /// <summary>Gets how the key explains the faint arrows, if they aren't only routine traffic.</summary>
+    public string? FaintKey { get; init; }
 
     /// <summary>Gets the bars of a failure's picture, or null if every value has its own.</summary>
     public List<Holding>? ShortBars { get; init; }
 
-    public static Scene Of(Trace trace, LifelineOptions options)
+    public static Scene Of(Trace trace, LifelineOptions options, IEnumerable<Finding> findings)
     {
+        var byEvent = findings.ToDictionary(finding => finding.Event.Id);
         var flights = Flights.Of(trace);
         var holdings = new Holdings(trace, options.ColorOf);
         var effects = new Effects(trace);
-        var remarks = Diagrams.Remarks.Of(trace, holdings, effects, options);
+        var remarks = Diagrams.Remarks.Of(trace, holdings, effects, byEvent);
         var active = flights.SelectMany(flight => (string[])[flight.Message.From, flight.Message.To])
             .Concat(remarks.Select(remark => remark.Line))
             .Concat(ReferenceEquals(trace, trace.Whole) ? trace.Nodes : options.Order.Intersect(trace.Nodes))
@@ -69,29 +72,33 @@ internal sealed partial record Scene(
         var lines = options.Order.Intersect(arranged).Union(arranged).ToList();
         var drawn = flights.Where(flight => flight.Message is var message
             && message.From != message.To && lines.Contains(message.From) && lines.Contains(message.To));
-        var incidents = options.EndsAt is not null ? [] : Incident.Of(trace, options.Narration)
-            .FindAll(incident => options.Explanation(incident.Event) is null);
-        var hops = new HopClassifier([.. drawn], trace, holdings, effects, options).Classify().ConvertAll(hop =>
-            incidents.Find(incident => incident.Flight?.Sent.Id == hop.Flight.Sent.Id) is { } struck
-                ? hop with { Incident = struck, IsEmphasized = true, IsRoutine = false, IsNoise = false }
-                : hop);
+        var hops = new HopClassifier([.. drawn], trace, holdings, effects, options, byEvent).Classify();
         var times = trace.Events.Select(happened => happened.At).Concat(hops.Select(hop => hop.Sent));
-        var startsWithFault = options.EndsAt is not null && trace.Events is [{ Kind: TraceKind.Fault }, ..];
-        var from = ReferenceEquals(trace, trace.Whole) || startsWithFault ? TimeSpan.Zero : times.DefaultIfEmpty().Min();
-        var to = options.EndsAt ?? times.Concat(hops.Select(hop => hop.Ended)).DefaultIfEmpty().Max();
+        var from = ReferenceEquals(trace, trace.Whole) ? TimeSpan.Zero : times.DefaultIfEmpty().Min();
+        var to = times.Concat(hops.Select(hop => hop.Ended)).DefaultIfEmpty().Max();
         var periods = options.Periods.Where(period => lines.Contains(period.Line) && period.To >= from);
         return new Scene(trace, lines, holdings, hops, remarks.FindAll(remark => lines.Contains(remark.Line)))
         {
-            From = from,
-            To = to,
             Options = options,
-            Incidents = incidents,
+            Findings = byEvent,
             OmittedLines = [.. active.Except(lines)],
             OmittedMessages = flights.Count - hops.Count,
-            Faults = FaultSpan.Of(trace.Whole.Events, from, to),
             Periods = [.. periods.OrderBy(period => period.From)],
-        };
+        }.Spanning(from, to);
     }
+
+    public Scene Spanning(TimeSpan from, TimeSpan to) =>
+        this with { From = from, To = to, Faults = FaultSpan.Of(Trace.Whole.Events, from, to) };
+
+    /// <summary>Adds the faults that the picture must name.</summary>
+    public Scene Naming(List<Incident> incidents) => this with
+    {
+        Incidents = incidents,
+        Hops = Hops.ConvertAll(hop =>
+            incidents.Find(incident => incident.Flight?.Sent.Id == hop.Flight.Sent.Id) is { } struck
+                ? hop with { Incident = struck, IsEmphasized = true, IsRoutine = false, IsNoise = false }
+                : hop),
+    };
 
     /// <summary>Lists what a line holds during the scene. A value that lasted no time has no bar.</summary>
     public IEnumerable<Holding> Bars(string line) =>

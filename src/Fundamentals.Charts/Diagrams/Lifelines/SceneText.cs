@@ -13,10 +13,10 @@ internal static class SceneText
         var hasBareStripes = scene.Lines.SelectMany(scene.Bars).SelectMany(layout.Rows.StripesOf).Any()
             && !layout.Captions.Exists(caption => caption.Lines is [OutOfDate]);
         var hasHeadless = scene.Hops.Exists(hop => !hop.IsRoutine && !scene.Ends(hop));
-        var hasFaded = scene.Told is not null && layout.Rows.Routine.Count > 0;
+        var hasFaded = scene.FaintKey is not null && layout.Rows.Routine.Count > 0;
         return ((hasBareStripes ? " Stripes mean out of date." : "")
             + (scene.Hops.Exists(hop => hop.IsNoise) ? " Messages without news are left out." : "")
-            + (hasFaded ? " Other traffic is faint and thinned out." : "")
+            + (hasFaded ? $" {scene.FaintKey}" : "")
             + (hasHeadless ? " A line without a head is in flight." : "")).TrimStart();
     }
 

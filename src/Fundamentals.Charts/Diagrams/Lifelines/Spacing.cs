@@ -6,9 +6,8 @@ internal static class Spacing
     private const int MaxRetries = 3;
     private const double Growth = 16;
 
-    public static Layout Choose(Scene scene, TimeAxis axis)
+    public static Layout Choose(Scene scene, List<Callout> callouts, TimeAxis axis)
     {
-        var callouts = scene.Told ?? Callouts.Of(scene);
         var extra = new double[scene.Lines.Count];
         var best = new Layout(scene, callouts, new Rows(scene, axis, extra));
         var (latest, crowded) = (best, new List<object>());

@@ -6,11 +6,8 @@ internal sealed class TimeAxis
     private const double Padding = 8;
     private const double MaxWidth = 1120;
     private const double Lead = 16;
-    private const double MinSpacing = 22;
 
-    // A failure's picture is studied, not skimmed, so it takes more width to label every message.
-    private const double MinFailureSpacing = 34;
-    private const double UsualFailureSpacing = 84;
+    private static readonly double MinSpacing = Proportions.Compact.MinStep;
 
     private readonly TimeSpan[] _times;
     private readonly double[] _xs;
@@ -68,13 +65,9 @@ internal sealed class TimeAxis
         var ending = Array.ConvertAll(times, time => needs.FindAll(need => need.To == time));
         var xs = new double[times.Length];
         var usual = Canvas.UsualWidth - Canvas.Margin;
-        var spacing = MinSpacing;
-        if (scene.Told is not null)
-        {
-            usual = Math.Clamp(Spread(UsualFailureSpacing), usual, MaxWidth - Canvas.Margin);
-            spacing = MinFailureSpacing;
-        }
-
+        if (scene.Proportions.UsualStep is { } usualStep)
+            usual = Math.Clamp(Spread(usualStep), usual, MaxWidth - Canvas.Margin);
+        var spacing = scene.Proportions.MinStep;
         for (var step = 64; step >= 1; step /= 2)
             spacing += Spread(spacing + step) <= usual ? step : 0;
         return new TimeAxis(left, times, xs, Math.Max(usual, Spread(spacing)), isToScale: false);
@@ -136,7 +129,7 @@ internal sealed class TimeAxis
         foreach (var period in scene.Periods.Where(period => period.To > period.From && period.To > scene.From))
             yield return new(period.From, period.To, Width(Words.Text(period.Label)));
 
-        foreach (var (line, at, _, _) in scene.Remarks.Where(NeedsRoom))
+        foreach (var (line, at, _, _) in scene.Remarks.Where(remark => !remark.IsAside))
         {
             var next = scene.Hops.Where(hop => hop.Message.To == line).Select(hop => hop.Ended)
                 .Concat(scene.Remarks.Where(remark => remark.Line == line).Select(remark => remark.At))
@@ -144,10 +137,6 @@ internal sealed class TimeAxis
             var together = scene.Remarks.Where(remark => remark.Line == line && remark.At == at && !remark.IsBare).Take(2);
             yield return new(at, next, together.Sum(remark => Width(remark.Text)) + Lead);
         }
-
-        // A failure's picture needs its width for messages, and a long note or one on a bar can go beside its line.
-        bool NeedsRoom(Remark remark) => scene.Told is null || remark.IsBare || remark.At == scene.To
-            || (remark.Text.Length <= Remarks.MaxLabel && !scene.Holdings.Has(remark.Line));
 
         static double Width(string text) => Font.Value.WidthOf(text) + (2 * Padding) + 2;
     }

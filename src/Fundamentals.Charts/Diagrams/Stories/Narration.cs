@@ -8,9 +8,9 @@ internal sealed record StoryStep(string Quote, string? Sentence, string? Heading
 
 /// <summary>What a diagram says about a run: the first story that the run bears out, or only its outcome.</summary>
 /// <param name="Title">The story's title, or the outcome.</param>
-/// <param name="Told">The steps that have a sentence, each with its event.</param>
+/// <param name="Steps">The steps that have a sentence, each with its event.</param>
 /// <param name="Mismatch">Why no story is told although there are some, or null.</param>
-internal sealed record Narration(string Title, List<(StoryStep Step, Quote Event)> Told, string? Mismatch = null)
+internal sealed record Narration(string Title, List<(StoryStep Step, Quote Event)> Steps, string? Mismatch = null)
 {
     /// <summary>Gets the IDs of all the events that the story quotes, with or without a sentence.</summary>
     public List<long> Quoted { get; private init; } = [];
@@ -35,17 +35,6 @@ internal sealed record Narration(string Title, List<(StoryStep Step, Quote Event
         }
 
         return new(outcome, [], mismatch);
-    }
-
-    public Explanation? Explain(TraceEvent happened)
-    {
-        foreach (var (step, quote) in Told)
-        {
-            if (quote.EventId == happened.Id)
-                return new(Font.Clean(step.Sentence!, 300), step.IsHarm);
-        }
-
-        return null;
     }
 
     /// <summary>Records a mismatch in the image, where <c>verify</c> finds it and a reader doesn't see it.</summary>

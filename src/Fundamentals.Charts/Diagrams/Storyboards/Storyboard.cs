@@ -54,7 +54,7 @@ public static class Storyboard
         ArgumentException.ThrowIfNullOrWhiteSpace(outcome);
         ArgumentNullException.ThrowIfNull(stories);
         var narration = Narration.Of(trace, outcome, stories);
-        var moments = narration.Told.ConvertAll(told => new CaptionedMoment(
+        var moments = narration.Steps.ConvertAll(told => new CaptionedMoment(
             told.Event.At, told.Step.Heading ?? told.Event.Text, told.Step.Sentence!, told.Step.IsHarm));
         return narration.Mark(
             Draw(trace, narration.Title, moments.Count > 0 ? moments : DefaultMoments.Of(trace), colorOf, narration));
@@ -75,7 +75,7 @@ public static class Storyboard
         Trace trace, string title, Func<string, bool>? isHarm = null, Func<string, int>? colorOf = null)
     {
         ArgumentNullException.ThrowIfNull(trace);
-        return Draw(trace, title, NotedMoments.Of(trace, isHarm), colorOf, new Narration(title, Told: []));
+        return Draw(trace, title, NotedMoments.Of(trace, isHarm), colorOf, new Narration(title, Steps: []));
     }
 
     /// <summary>Draws a run with your own captions, which can say why. Compute any that depend on its result.</summary>
@@ -123,7 +123,7 @@ public static class Storyboard
             ? "Colors are terms. A node knows that the entries before its bar are committed."
             : panels.Exists(panel => panel.Stale.Count > 0) ? "Stripes mean out of date." : "";
         var failure = moments[^1].At >= trace.States[^1].At ? trace.Whole.Failure : null;
-        var silence = narration is { Told: [] } ? Silence.Note(trace.Whole) : null;
+        var silence = narration is { Steps: [] } ? Silence.Note(trace.Whole) : null;
         var verdict = Explanation.OfInvariants(trace);
         return Draw(title, howToRead, panels, colorOf, failure, verdict, Incident.Note(untold), silence);
     }

@@ -19,7 +19,8 @@ internal sealed class Traffic
     private readonly Dictionary<long, Flight> _requests = []; // By the event that sent the response.
     private readonly Dictionary<long, Flight> _responses = []; // By the event that sent the request.
     private readonly HashSet<long> _changes;
-    private readonly HashSet<long> _idle = [];
+    private readonly ILookup<long, Flight> _calls; // By request ID.
+    private HashSet<long>? _idle;
 
     public Traffic(Trace trace, long lastId = long.MaxValue)
     {
@@ -28,9 +29,9 @@ internal sealed class Traffic
         _changes = [.. trace.States.Select(change => change.Cause)];
         All = [.. Flights.Of(trace).Where(flight => flight.Sent.Id <= lastId)];
         Delivered = [.. All.Where(HasArrived).OrderBy(flight => flight.Arrival.Id)];
+        _calls = All.Where(flight => flight.Message.Request > 0).ToLookup(flight => flight.Message.Request);
         IndexEvents();
         PairCalls();
-        FindIdle();
     }
 
     /// <summary>Gets the messages in the order in which they were sent.</summary>
@@ -46,6 +47,17 @@ internal sealed class Traffic
     public Flight? RequestOf(Flight response) => _requests.GetValueOrDefault(response.Sent.Id);
 
     public Flight? ResponseTo(Flight request) => _responses.GetValueOrDefault(request.Sent.Id);
+
+    /// <summary>Finds the request that began a message's call, which may have been forwarded since.</summary>
+    public Flight? CallOf(Flight flight) => _calls[flight.Message.Request].FirstOrDefault();
+
+    /// <summary>Says whether a call's sender made another at the same moment.</summary>
+    public bool IsParallel(Flight call) => _calls.Select(flights => flights.First()).Any(other =>
+        other.Sent.At == call.Sent.At && other.Message.From == call.Message.From && other.Sent.Id != call.Sent.Id);
+
+    /// <summary>Says whether a request is refused on arrival, rather than after the node has tried.</summary>
+    public bool IsRefused(Flight request) =>
+        ResponseTo(request) is { Message.Body: Refusal { HadNoEffect: true } } refusal && PromptOf(refusal) is not null;
 
     public bool IsResponse(Flight flight) => _requests.ContainsKey(flight.Sent.Id);
 
@@ -70,7 +82,7 @@ internal sealed class Traffic
 
     public bool ChangesReceiver(Flight flight) => HasArrived(flight) && _changes.Contains(flight.Arrival.Id);
 
-    public bool IsIdle(Flight flight) => _idle.Contains((RequestOf(flight) ?? flight).Sent.Id);
+    public bool IsIdle(Flight flight) => (_idle ??= [.. FindIdle()]).Contains((RequestOf(flight) ?? flight).Sent.Id);
 
     /// <summary>Lists the requests and one-way messages that a node handled.</summary>
     public IEnumerable<Flight> HandledBy(string node) =>
@@ -95,8 +107,7 @@ internal sealed class Traffic
 
     private void PairCalls()
     {
-        var calls = All.Where(flight => flight.Message.Request > 0).GroupBy(flight => flight.Message.Request);
-        foreach (var call in calls)
+        foreach (var call in _calls)
         {
             var caller = call.First().Message.From;
             var responses = call.Where(flight => flight.Message.From != caller && flight.Message.To == caller);
@@ -116,7 +127,7 @@ internal sealed class Traffic
         _responses.TryAdd(request.Sent.Id, response);
     }
 
-    private void FindIdle()
+    private IEnumerable<long> FindIdle()
     {
         var exchanges = All.Where(flight => !IsResponse(flight) && !ChangesReceiver(flight))
             .GroupBy(flight => $"{flight.Message.From}\n{flight.Content}\n{ResponseTo(flight)?.Content}");
@@ -124,7 +135,8 @@ internal sealed class Traffic
         {
             // The first response to a poll is news.
             var news = ResponseTo(same.First()) is null ? 0 : 1;
-            _idle.UnionWith(same.Skip(news).Select(flight => flight.Sent.Id));
+            foreach (var flight in same.Skip(news))
+                yield return flight.Sent.Id;
         }
     }
 }

@@ -3,7 +3,7 @@ using Fundamentals.Tracing;
 
 namespace Fundamentals.Charts.Diagrams;
 
-/// <summary>One numbered sentence in the picture of a failure. It states only what the trace shows.</summary>
+/// <summary>A sentence about one event, from a story, an author's function, a note or a failure.</summary>
 /// <param name="Event">The event that it's placed at.</param>
 /// <param name="Text">The sentence.</param>
 /// <param name="Evidence">The other messages that it mentions, which must be in the picture too.</param>

@@ -4,7 +4,7 @@ using Fundamentals.Tracing;
 
 namespace Fundamentals.Charts.Diagrams;
 
-/// <summary>What the explanation of a failure asks about a single message.</summary>
+/// <summary>What the explanation of a run asks about a single message.</summary>
 internal static class FlightFacts
 {
     extension(Flight flight)

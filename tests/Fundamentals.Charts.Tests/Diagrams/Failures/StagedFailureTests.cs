@@ -1,0 +1,63 @@
+using Fundamentals.Faults;
+using Fundamentals.Networking;
+using Fundamentals.Simulator;
+using Fundamentals.Tracing;
+
+namespace Fundamentals.Charts.Tests.Diagrams;
+
+/// <summary>The picture of a broken run that its author staged.</summary>
+public sealed class StagedFailureTests
+{
+    private const string SecondCharge = "bank handles another “charge” from shop, and answers “receipt 2”.";
+
+    [Fact]
+    public void Of_ABrokenRun_SaysWhatTheSearchSays()
+    {
+        var token = TestContext.Current.CancellationToken;
+        var search = FaultSearch.Run(BuggyDesigns.DoubleCharge, cancellationToken: token);
+
+        Assert.Equal(Lifelines.Of(search).AltText, Lifelines.Of(LoseTheReceipt()).AltText);
+    }
+
+    [Fact]
+    public void Of_ABrokenRunWithOptions_FollowsThemAndExplainsTheHarm()
+    {
+        var diagram = Lifelines.Of(LoseTheReceipt(), new() { Order = ["bank", "Ann"], Verdict = "Refund her." });
+
+        Assert.Matches("(?s)of bank, Ann and shop.*is lost.*sends it again.*Refund her", diagram.AltText);
+        Assert.Equal([SecondCharge], new SvgLayout(diagram).RedSentences);
+    }
+
+    [Fact]
+    public void Of_APartOfABrokenRun_MarksTheHarmOnlyIfItIsInThatPart()
+    {
+        var trace = LoseTheReceipt().Trace;
+
+        Assert.Equal([SecondCharge], new SvgLayout(Lifelines.Of(trace.Among("shop", "bank"), "Calls")).RedSentences);
+        Assert.Empty(new SvgLayout(Lifelines.Of(trace.Until(100.Milliseconds), "The start")).RedSentences);
+    }
+
+    [Fact]
+    public void Of_ALossThatNoScheduleHas_NamesItAsAFault()
+    {
+        var receipts = 0;
+        var sim = Run(sim => sim.Network.Install(message =>
+            message.From == "bank" && ++receipts == 1 ? DeliveryDecision.Drop() : null));
+
+        var text = Lifelines.Of(sim).AltText;
+
+        Assert.Contains("Fault: “receipt 1” from bank to shop is lost.", text);
+        Assert.DoesNotContain("without any fault", text);
+    }
+
+    private static Simulation LoseTheReceipt() =>
+        Run(sim => new FaultSchedule(new ScheduledFault(Fault.LoseMessage("bank", "shop"), default)).Install(sim));
+
+    private static Simulation Run(Action<Simulation> addFault)
+    {
+        var sim = new Simulation(seed: 1);
+        sim.At(TimeSpan.Zero, () => addFault(sim));
+        BuggyDesigns.DoubleCharge(sim);
+        return sim;
+    }
+}
