@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
 import { ANSWERS_FILE, moveAnswers, readAnswers, saveAnswer, UnreadableAnswers } from "../vscode/extension/answers";
-import { readSample } from "./work-storage";
+import { readSample, releasesWith } from "./work-storage";
 
 function newFolder(context: TestContext): string {
   const folder = mkdtempSync(join(tmpdir(), "answers-"));
@@ -34,7 +34,7 @@ test("a version 1 file opens, also with a byte order mark, and keeps the fields 
   assert.deepEqual(readAnswers(join(folder, "a.ipynb")), { run: { guess: "4", note: "x" } });
 });
 
-for (const commit of ["ebbf8e6a", "909d16e1", "88bc5118"]) {
+for (const commit of releasesWith("answers")) {
   test(`the answers of release ${commit} open whole, and follow their notebook to a new name and folder`, (context) => {
     const folder = newFolder(context);
     const sample = readSample(`${commit}.answers`);
@@ -45,7 +45,11 @@ for (const commit of ["ebbf8e6a", "909d16e1", "88bc5118"]) {
     moveAnswers(first, renamed);
     moveAnswers(renamed, moved);
 
-    assert.deepEqual({ version: 1, notebooks: { "00-start-here.ipynb": readAnswers(moved) } }, JSON.parse(sample));
+    const { notebooks } = JSON.parse(sample) as { notebooks: Record<string, unknown> };
+    for (const [name, answers] of Object.entries(notebooks)) {
+      const path = join(folder, name);
+      assert.deepEqual(readAnswers(path === first ? moved : path), answers);
+    }
     assert.deepEqual([readAnswers(first), readAnswers(renamed)], [{}, {}]);
   });
 }

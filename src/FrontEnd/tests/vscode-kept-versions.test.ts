@@ -1,9 +1,12 @@
 import assert from "node:assert/strict";
-import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
+import { unzipSync } from "fflate";
+import { readAnswers } from "../vscode/extension/answers";
 import { keptVersionsOf, pathToKeep } from "../vscode/extension/kept-versions";
+import { readSample, releasesWith, SAMPLES } from "./work-storage";
 
 test("each kept version gets its own name, and stays listed when an older one is deleted", (context) => {
   const folder = mkdtempSync(join(tmpdir(), "kept-"));
@@ -20,3 +23,21 @@ test("each kept version gets its own name, and stays listed when an older one is
   assert.deepEqual(keptVersionsOf(chapter), ["02-cap-mine-2.ipynb"]);
   assert.deepEqual(keptVersionsOf(join(folder, "deleted", "1-unique-ids.ipynb")), []);
 });
+
+for (const commit of releasesWith("editor")) {
+  test(`a version that release ${commit} kept is listed, has its answers and isn't overwritten`, (context) => {
+    const folder = mkdtempSync(join(tmpdir(), "kept-"));
+    context.after(() => rmSync(folder, { recursive: true }));
+    const files = unzipSync(readFileSync(new URL(`${commit}.kept.zip`, SAMPLES)));
+    for (const [name, content] of Object.entries(files)) writeFileSync(join(folder, name), content);
+    const chapter = join(folder, "00-start-here.ipynb");
+    // capture-editor.mjs starts from these answers.
+    const earlier = JSON.parse(readSample("88bc5118.answers")) as { notebooks: Record<string, unknown> };
+
+    const kept = keptVersionsOf(chapter);
+
+    assert.deepEqual(kept, ["00-start-here-mine.ipynb"]);
+    assert.deepEqual(readAnswers(join(folder, kept[0]!)), earlier.notebooks["00-start-here.ipynb"]);
+    assert.equal(pathToKeep(chapter), join(folder, "00-start-here-mine-2.ipynb"));
+  });
+}

@@ -3,12 +3,13 @@ import { test } from "node:test";
 import type { Memento } from "vscode";
 import type { Entry } from "../vscode/contract";
 import { Reading, type View } from "../vscode/extension/reading";
+import { readSample, releasesWith } from "./work-storage";
 
 const [START, MIDDLE, DEEPER, OPTIONAL, CELL_COUNT] = [0, 20, 40, 50, 60];
 
 const entryAt = (path: string): Entry =>
   ({ title: path, path, heading: null, exercise: null, check: null, isOptional: false, children: [] });
-const [first, second, third] = [entryAt("00.ipynb"), entryAt("01.ipynb"), entryAt("02.ipynb")];
+const [first, second, third] = [entryAt("00-start-here.ipynb"), entryAt("01.ipynb"), entryAt("02.ipynb")];
 const fullPathOf = (entry: Entry): string => `/my-course/${entry.path}`;
 
 const viewOf = (entry: Entry, cell: number): View =>
@@ -70,3 +71,21 @@ test("the chapter with release 88bc5118's bookmark isn't skipped, although that 
   reading.follow(viewOf(first, DEEPER));
   assert.equal(reading.next, second);
 });
+
+for (const commit of releasesWith("editor")) {
+  const states = JSON.parse(readSample(`${commit}.editor`)) as Record<"halfRead" | "pastCore", { bookmark: unknown }>;
+
+  test(`Continue stays in a chapter that was half read in release ${commit}`, () => {
+    const reading = startEditor([first], new Map(Object.entries(states.halfRead)));
+
+    assert.deepEqual(reading.bookmark, states.halfRead.bookmark);
+    assert.deepEqual([reading.current, reading.next, reading.isHalfRead(first)], [first, undefined, true]);
+  });
+
+  test(`Continue moves on from a core path that was finished in release ${commit}`, () => {
+    const reading = startEditor([first], new Map(Object.entries(states.pastCore)));
+
+    assert.deepEqual(reading.bookmark, states.pastCore.bookmark);
+    assert.deepEqual([reading.current, reading.next, reading.isHalfRead(first)], [first, second, false]);
+  });
+}

@@ -22,6 +22,7 @@ public sealed class Releases : IAsyncDisposable
         ["ebbf8e6a"] = "29 December 2026",
         ["909d16e1"] = "31 December 2026",
         ["88bc5118"] = "1 January 2027",
+        ["878e7b8f"] = "2 January 2027",
     };
 
     private readonly Dictionary<string, Lazy<Release>> _releases =

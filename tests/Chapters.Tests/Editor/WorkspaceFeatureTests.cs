@@ -1,3 +1,4 @@
+using System.IO.Compression;
 using Chapters.Tests.Compatibility;
 using Fundamentals.Exercises;
 using Fundamentals.Notebooks.Display;
@@ -17,8 +18,8 @@ public sealed class WorkspaceFeatureTests
     /// <summary>Gets the releases to try today, with the verdict on the first guess in their saved answers.</summary>
     /// <remarks>The front end's tests open every release's answers in each run.</remarks>
     public static TheoryData<string, string> ReleasedVerdicts => Rotation.Includes(FirstChapter)
-        ? [("ebbf8e6a", "Correct."), ("909d16e1", "Not quite."), ("88bc5118", "Not quite.")]
-        : [("88bc5118", "Not quite.")];
+        ? [("ebbf8e6a", "Correct."), ("909d16e1", "Not quite."), ("88bc5118", "Not quite."), ("878e7b8f", "Not quite.")]
+        : [("878e7b8f", "Not quite.")];
 
     [Theory]
     [MemberData(nameof(ReleasedVerdicts))]
@@ -126,6 +127,25 @@ public sealed class WorkspaceFeatureTests
     }
 
     [Fact]
+    public async Task Chapter_ThatAReleaseKeptAsMine_OpensWithItsAnswersAndKernel()
+    {
+        await using var server = new CodeServer();
+        var token = TestContext.Current.CancellationToken;
+        await server.InstallAsync();
+        await ZipFile.ExtractToDirectoryAsync(Release.PathOf("878e7b8f.kept.zip"), server.Workspace, token);
+        var window = await server.OpenAsync(FirstChapter);
+        await window.TrustAsync();
+        await window.CommandAsync("View: Close All Editors");
+
+        await window.Row("00 Start here").Locator(".collapsible").ClickAsync();
+        await window.Row("Your earlier version").ClickAsync();
+
+        await window.Page.Locator(".tab.active", new() { HasText = "00-start-here-mine" }).WaitForAsync();
+        await window.Text.Locator("[data-key=first-failure-why]").GetByText("Not quite.").WaitForAsync(Attached);
+        await window.WaitForKernelAsync();
+    }
+
+    [Fact]
     public async Task OwnNotebooksAndTickets_NeedNoSetup()
     {
         await using var server = new CodeServer();
@@ -206,7 +226,7 @@ public sealed class WorkspaceFeatureTests
     private static async Task SwitchToTheNewFirstChapterAsync(EditorWindow window)
     {
         const string exercise = "make the replicas agree";
-        await window.Row("00 Start here").Locator(".monaco-tl-twistie").ClickAsync();
+        await window.Row("00 Start here").Locator(".collapsible").ClickAsync();
         await window.Row(exercise).ClickAsync();
         await window.Button("Use the New Version").ClickAsync();
         await window.Row("Your earlier version").WaitForAsync();
