@@ -70,7 +70,7 @@ internal static class LogHtml
         var text = Encode(LogText.Of(fact));
         return fact.Kind switch
         {
-            FactKind.Harm or FactKind.Exception => $"""<b style="display:inline-block">{text}</b>""",
+            FactKind.Harm or FactKind.Contrast or FactKind.Exception => $"""<b style="display:inline-block">{text}</b>""",
             FactKind.Meanwhile or FactKind.Remark => $"""<i style="display:inline-block">{text}</i>""",
             FactKind.Fault => $"""<b style="{Amber};display:inline-block;padding:0 4px">{text}</b>""",
             _ => $"""<span style="{Gray};display:inline-block;padding:0 4px">{text}</span>""",

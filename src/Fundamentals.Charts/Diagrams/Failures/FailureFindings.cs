@@ -48,7 +48,7 @@ internal sealed class FailureFindings
     private List<Finding> FindHarms()
     {
         if (_run.Harm is { Marks: [_, ..] marks })
-            return [.. marks.Select(mark => new Finding(_run.EventOf(mark.EventId), mark.Text) { IsHarm = true })];
+            return [.. marks.Select(mark => new Finding(_run.EventOf(mark.EventId), mark.Text) { IsHarm = mark == marks[^1] })];
         return _run.BreakingStep is { } step ? [new(step, $"{_run.Doing(step)}.") { IsHarm = true }] : [];
     }
 

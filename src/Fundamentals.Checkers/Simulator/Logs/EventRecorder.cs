@@ -12,6 +12,7 @@ internal sealed class EventRecorder : IRunObserver
     private readonly MessageRecorder _messages;
     private readonly WaitRecorder _waits;
     private readonly Dictionary<string, string> _states = [];
+    private readonly Dictionary<string, TimeSpan> _lateStarts = [];
     private readonly StringBuilder _printed = new();
     private int _stateChanges;
 
@@ -85,9 +86,18 @@ internal sealed class EventRecorder : IRunObserver
             return;
         CatchUp();
         var row = _waits.End(wait);
-        row?.Events.Add(Trace.Current);
-        if (row is not null && wait is CallWait call)
+        if (row is null)
+            return;
+        row.Events.Add(Trace.Current);
+        if (wait is CallWait call)
             _messages.EndCall(row, call, Trace.Current > 0 ? Trace.Events[(int)Trace.Current - 1] : null);
+
+        // A user's first wait is for its start.
+        var isLateStart = _lateStarts.Remove(wait.Caller.Name, out var delay);
+        if (!isLateStart)
+            return;
+        row.IsFault = true;
+        row.Add(FactKind.Fault, $"starts {Code.ExactWords(delay)} late");
     }
 
     public void OnThrown(Exception error)
@@ -150,6 +160,9 @@ internal sealed class EventRecorder : IRunObserver
 
     private LogRow? AddFault(string node, FaultChange change)
     {
+        if (change.Fault.Kind is FaultKind.LateStart)
+            _lateStarts[node] = change.Fault.Delay;
+
         // These begin with the run, long before they have an effect.
         if (change.Fault is { Aim: not null } or { Kind: FaultKind.LateStart })
             return null;

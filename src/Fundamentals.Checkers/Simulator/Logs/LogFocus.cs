@@ -46,12 +46,12 @@ internal sealed class LogFocus
     public static List<int> Rank(List<LogRow> rows) => rows.Count == 0 ? [] : new LogFocus(rows).Rank();
 
     private static bool IsTelling(LogRow row) =>
-        row.Facts.Exists(fact => fact.Kind is FactKind.Branch or FactKind.Change or FactKind.Meanwhile)
+        row.Facts.Exists(fact => fact.Kind is FactKind.Branch or FactKind.Value or FactKind.Change or FactKind.Meanwhile)
         || (row.HasCode && !row.IsContinued);
 
     private List<int> Rank()
     {
-        List<int> damage = [.. Find(row => row.Has(FactKind.Harm)), .. Find(row => row.Has(FactKind.Exception)).Take(1)];
+        List<int> damage = [.. Find(row => row.IsMarked), .. Find(row => row.Has(FactKind.Exception)).Take(1)];
         if (damage.Count == 0)
             damage.AddRange(FindEnd());
         var faults = Find(row => row.IsFault).Take(MaxFaults).ToList();

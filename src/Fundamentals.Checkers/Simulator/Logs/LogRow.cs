@@ -56,6 +56,8 @@ internal sealed record LogRow(int Number, TimeSpan At, long Step, Flow Flow)
 
     public bool HasCode => Line is { Code: not "" };
 
+    public bool IsMarked => Has(FactKind.Harm) || Has(FactKind.Contrast);
+
     public bool Has(FactKind kind) => Facts.Exists(fact => fact.Kind == kind);
 
     public void Add(FactKind kind, string text, string? variable = null) => Facts.Add(new(kind, text, variable));
@@ -83,6 +85,9 @@ internal enum FactKind
     Fault,
     Exception,
     Harm,
+
+    /// <summary>An earlier event that the harm contrasts with.</summary>
+    Contrast,
 
     /// <summary>What the log says about itself.</summary>
     Remark,

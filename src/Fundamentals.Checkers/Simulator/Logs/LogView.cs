@@ -12,13 +12,17 @@ internal sealed class LogView
     private readonly bool _hasSeveralCells;
 
     /// <param name="recorded">The rows, which stay unchanged.</param>
-    /// <param name="marks">The trace events that show the damage, each with a sentence.</param>
+    /// <param name="marks">The trace events that show the damage, each with a sentence. The last is the harm.</param>
     /// <param name="endsAtHarm">Whether the log ends because a rule broke.</param>
     public LogView(List<LogRow> recorded, IReadOnlyList<(long Event, string Text)> marks, bool endsAtHarm)
     {
         var rows = recorded.ConvertAll(row => row with { Facts = [.. row.Facts] });
         foreach (var (id, text) in marks)
-            rows.SkipWhile(row => !row.Events.Contains(id)).FirstOrDefault(IsWorthShowing)?.Add(FactKind.Harm, text);
+        {
+            var marked = rows.SkipWhile(row => !row.Events.Contains(id)).FirstOrDefault(IsWorthShowing);
+            marked?.Add(id == marks[^1].Event ? FactKind.Harm : FactKind.Contrast, text);
+        }
+
         rows = rows.FindAll(IsWorthShowing);
         if (endsAtHarm && marks.Count == 0)
             rows.LastOrDefault()?.Add(FactKind.Harm, "Now the rule is broken.");
@@ -60,7 +64,8 @@ internal sealed class LogView
     private static List<LogFact> FactsOf(LogRow row)
     {
         var facts = row.Facts.Where(fact => fact.Variable is null || !IsInCode(fact)).ToList();
-        var trailing = facts.FindAll(fact => fact.Kind is FactKind.Meanwhile or FactKind.Harm or FactKind.Remark);
+        var trailing = facts.FindAll(fact =>
+            fact.Kind is FactKind.Meanwhile or FactKind.Harm or FactKind.Contrast or FactKind.Remark);
         facts.RemoveAll(trailing.Contains);
         if (facts.Count > MaxFacts)
             facts = [.. facts[..(MaxFacts - 1)], new(FactKind.Remark, $"{facts.Count - MaxFacts} more"), facts[^1]];

@@ -67,7 +67,7 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
         };
         if (rows.Open is { Events: [.., var last] } sending && last == drop.Cause)
         {
-            sending.Add(FactKind.Fault, $"it {fate}");
+            sending.Add(FactKind.Fault, $"the message {fate}");
             return sending;
         }
 
@@ -88,7 +88,7 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
             var row = rows.Backward().FirstOrDefault(row => row.Events.Contains(sent.Id));
             row?.IsFault = true;
             if (fault.Kind is FaultKind.Delay)
-                row?.Add(FactKind.Fault, $"it's delayed by {Code.Words(fault.Delay)}");
+                row?.Add(FactKind.Fault, $"the message is delayed by {Code.Words(fault.Delay)}");
         }
     }
 

@@ -56,7 +56,7 @@ internal static class Repeats
     // A turn's own variables, such as its attempt's number or the time, don't make it new.
     private static string KeyOf(LogRow row)
     {
-        if (row.IsFault || row.Has(FactKind.Harm) || row.DroppedBefore > 0)
+        if (row.IsFault || row.IsMarked || row.DroppedBefore > 0)
             return $"{row.Number}";
         var facts = row.Facts.Where(fact => fact.Kind is not FactKind.Value).Select(fact => fact.Text);
         return $"{row.Flow.Node} {row.Line} {row.Line?.Code} {string.Join('\n', facts)}";
