@@ -18,7 +18,7 @@ public abstract class RepairTests<TDesign>(Exercise<Func<TDesign>> exercise, str
         var result = Check(Original);
 
         Assert.Contains(harm, result.Message);
-        Assert.StartsWith("The run with", result.Diagram!.AltText);
+        Assert.StartsWith("The failing run", result.Diagram!.AltText);
     }
 
     [Fact]

@@ -34,8 +34,8 @@ internal sealed class FailureFindings
     public List<Finding> FindSteps()
     {
         var harms = FindHarms();
-        var links = harms is [.., var last] ? LinksTo(last.Event) : LinksFromFaults();
-        var marked = harms.Select(harm => harm.Event.Id);
+        var links = harms is [.., var last] ? LinksTo(EffectOf(last.Event)) : LinksFromFaults();
+        var marked = harms.SelectMany(harm => new[] { harm.Event.Id, EffectOf(harm.Event).Id });
         return [.. links.OfType<Finding>().ExceptBy(marked, link => link.Event.Id).Take(MaxLinks), .. harms];
     }
 
@@ -51,6 +51,12 @@ internal sealed class FailureFindings
             return [.. marks.Select(mark => new Finding(_run.EventOf(mark.EventId), mark.Text) { IsHarm = true })];
         return _run.BreakingStep is { } step ? [new(step, $"{_run.Doing(step)}.") { IsHarm = true }] : [];
     }
+
+    // A message that is marked where it's sent does its harm where it arrives.
+    private TraceEvent EffectOf(TraceEvent marked) =>
+        marked.Kind is TraceKind.Send && _traffic.FlightOf(marked) is { } flight && _traffic.HasArrived(flight)
+            ? flight.Arrival
+            : marked;
 
     // The most telling come first.
     private List<Finding?> LinksTo(TraceEvent harm)

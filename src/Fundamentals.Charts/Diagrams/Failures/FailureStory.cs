@@ -27,8 +27,8 @@ internal static class FailureStory
         var (scene, callouts) = new FailureScene(run, new FailureFindings(run).Find()).Fit();
         var drawing = new Drawing(scene, Arrange(scene, callouts));
         return followsVerdict
-            ? drawing.Draw($"The run {Circumstances(run, faults)}", verdict: null)
-            : drawing.Draw(TitleOf(run, failure), new(Verdict(run, failure, faults), IsHarm: false));
+            ? drawing.Draw($"The failing run, {Circumstances(run, faults)}", verdict: null)
+            : drawing.Draw(TitleOf(run, failure), new(Verdict(run, failure, faults), IsHarm: true));
     }
 
     // The sentences are either all beside their events or all below the picture, so that the eye needn't jump.

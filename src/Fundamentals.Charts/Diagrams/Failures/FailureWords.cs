@@ -88,9 +88,11 @@ internal static class FailureWords
     // Wallet(3, 3) doesn't say which number is the version, and a date leaves no room for the time of day.
     private static string? WithFieldNames(Flight flight)
     {
-        var isRecord = Message.LabelOf(flight.Message.Body).StartsWith($"{flight.Name} {{", StringComparison.Ordinal);
-        var fields = isRecord ? MessageText.FieldsOf(flight.Message.Body).ToList() : [];
-        if (fields is [(_, int or long)] || !fields.Exists(field => NeedsName(field.Value)))
+        // A nested record's own name and braces would leave no room for its values.
+        var fields = RecordFields(flight.Message.Body)
+            .SelectMany(field => RecordFields(field.Value).DefaultIfEmpty(field)).ToList();
+        var isUnclear = fields.Exists(field => NeedsName(field.Value)) || Words.Body(flight.Message).EndsWith('…');
+        if (fields is [] or [(_, int or long)] || !isUnclear)
             return null;
         var named = Write(fields.Select(field =>
             (NeedsName(field.Value) ? $"{field.Name}: " : "") + Field(field.Value)));
@@ -98,6 +100,11 @@ internal static class FailureWords
 
         string Write(IEnumerable<string> parts) => $"{flight.Name}({string.Join(", ", parts)})";
     }
+
+    private static IEnumerable<(string Name, object? Value)> RecordFields(object? value) =>
+        value is not null && Message.LabelOf(value).StartsWith($"{Fault.NameOf(value)} {{", StringComparison.Ordinal)
+            ? MessageText.FieldsOf(value)
+            : [];
 
     private static bool NeedsName(object? value) =>
         value is bool or int or long or double or decimal or DateTimeOffset;

@@ -86,7 +86,7 @@ internal sealed class Races(FailedRun run, TraceEvent step, List<Flight> struck)
     {
         var text = $"{Acting(request)} without having seen {Owned(missing)}.";
         var unaware = new Finding(request.Arrival, text, missing, _traffic.AnswerTo(request));
-        return missing.ArrivesBefore(step)
+        return missing.ArrivesBefore(step) && _traffic.ChangesReceiver(missing)
             ? [unaware, new(missing.Arrival, $"Then {run.Handling(missing)}.")]
             : [unaware];
     }

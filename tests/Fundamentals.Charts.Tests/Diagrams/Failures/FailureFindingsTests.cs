@@ -119,7 +119,7 @@ public sealed class FailureFindingsTests
 
         var diagram = FailureStory.Draw(sim.Trace, sim.Violation!, schedule, new("Ann pays."), followsVerdict: true);
 
-        Assert.StartsWith("The run with one fault", diagram.AltText);
+        Assert.StartsWith("The failing run, with one fault", diagram.AltText);
         Assert.DoesNotMatch("twice|Ann pays|Invariant", diagram.Svg);
     }
 
@@ -138,6 +138,35 @@ public sealed class FailureFindingsTests
             sim.AddService("db", db => db.Every(1.Seconds, () => db.Note(++ticks == 3 ? "clears the flag" : "idle")));
             sim.Eventually("the cart is copied", () => false);
             sim.RunFor(30.Seconds);
+        }
+    }
+
+    [Fact]
+    public void Draw_AMarkWhereAWriteIsSent_NamesTheOutdatedReadThatItUsed()
+    {
+        var schedule = new FaultSchedule(AtStart(Fault.StartLate("Ann", 3.Seconds)));
+        var sim = Run(LostUpdate, schedule);
+        var write = sim.Trace.Events.Last(happened => happened is { Kind: TraceKind.Send, Message.To: "db" });
+
+        var diagram = FailureStory.Draw(
+            sim.Trace, sim.Violation!, schedule, new("A like is lost.", new HarmMark(write.Id, "This overwrites it.")));
+
+        Assert.Contains("db gives two “get” calls the same answer", diagram.AltText);
+    }
+
+    [Fact]
+    public void Draw_ANestedRecord_ShowsItsValues()
+    {
+        var picture = Draw(Renew, AtStart(Fault.LoseMessage("Ann", "db")));
+
+        Assert.Contains("Swap(east, Expiry: 30)", picture.Prose);
+
+        static void Renew(Simulation sim)
+        {
+            sim.AddService("db", db => db.Map((Swap _) => true));
+            sim.AddUser("Ann", ann => ann.Call("db", new Swap(new("east", 30))));
+            sim.Eventually("the lease is renewed", () => false);
+            sim.RunFor(10.Seconds);
         }
     }
 
@@ -161,4 +190,8 @@ public sealed class FailureFindingsTests
         design(sim);
         return sim;
     }
+
+    private sealed record Lease(string Owner, int Expiry);
+
+    private sealed record Swap(Lease Lease);
 }
