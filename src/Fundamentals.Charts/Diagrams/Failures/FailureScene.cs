@@ -10,6 +10,9 @@ internal sealed class FailureScene
 {
     private const int MaxNotes = 6;
 
+    // That something happens twice may be the failure itself.
+    private const int MaxRepeats = 2;
+
     // If long values alone make a picture too wide, its supporting messages may add this many pixels.
     private const double ExtraWidth = 100;
 
@@ -126,7 +129,8 @@ internal sealed class FailureScene
         var notes = scene.Remarks.FindAll(remark => _run.EventOf(remark.EventId).Kind is TraceKind.Note);
         var anchors = _findings.Select(finding => finding.Event.Id).DefaultIfEmpty(_run.Events.Count).ToList();
         var nearest = notes.OrderBy(note => anchors.Min(id => Math.Abs(id - note.EventId)))
-            .DistinctBy(note => (note.Line, note.Text))
+            .GroupBy(note => (note.Line, note.Text))
+            .SelectMany(same => same.Count() > MaxRepeats ? same.Take(1) : same)
             .Take(MaxNotes)
             .OrderBy(note => note.EventId)
             .Select(note => note with { IsAside = note.At < scene.To && IsBulky(note) })

@@ -61,7 +61,8 @@ internal static class FailureStory
         if (run.Violation is not null)
             return $"Invariant broken {Circumstances(run, faults)}.";
         var isInTitle = run.Trace.Failure is null && failure.Length <= MaxTitle;
-        return $"The run fails {Circumstances(run, faults)}.{(isInTitle ? "" : $" {Font.Clean(failure, Finding.MaxLetters)}")}";
+        var details = isInTitle ? "" : $" {Font.Clean(failure, Finding.MaxLetters)}";
+        return $"The run fails {Circumstances(run, faults)}.{details}";
     }
 
     // A long failure is usually an exception inside others, and the innermost one's first sentence says the most.

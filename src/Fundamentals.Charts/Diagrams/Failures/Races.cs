@@ -53,7 +53,9 @@ internal sealed class Races(FailedRun run, TraceEvent step, List<Flight> struck)
     // A change on another node may have nothing to do with the write, so only the node that it goes back to counts.
     private Finding[]? OutdatedRead(Flight write)
     {
-        foreach (var read in _path.Where(flight => flight.Message.From == step.Node && _traffic.IsRead(flight)))
+        var latestReads = _path.Where(flight => flight.Message.From == step.Node && _traffic.IsRead(flight))
+            .DistinctBy(read => _traffic.RequestOf(read)?.Content);
+        foreach (var read in latestReads)
         {
             var between = OtherWrites().FindAll(flight => flight.Arrival.Id > read.Sent.Id);
             var rival = between.FindLast(flight => flight.Name == write.Name)
@@ -72,8 +74,9 @@ internal sealed class Races(FailedRun run, TraceEvent step, List<Flight> struck)
         var firstAttempt = _path.FindLast(flight => flight.Content == late.Content)!;
         var newer = OtherWrites().FindLast(flight =>
             flight.Sent.Id > firstAttempt.Sent.Id && flight.Content != late.Content);
-        var isFirstArrival = newer is not null && !firstAttempt.ArrivesBefore(newer.Arrival);
-        return isFirstArrival ? [new(newer!.Arrival, $"{Quote(newer)} overtakes the older {Quote(late)}.")] : null;
+        if (newer is null || firstAttempt.ArrivesBefore(newer.Arrival))
+            return null;
+        return [new(newer.Arrival, $"{Quote(newer)} overtakes the older {Quote(late)}.")];
     }
 
     private List<Flight> OtherWrites() =>

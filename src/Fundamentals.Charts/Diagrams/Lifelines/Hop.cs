@@ -73,7 +73,7 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     /// <summary>Gets a value indicating whether it's drawn in red.</summary>
     public bool IsHarm { get; init; }
 
-    /// <summary>Gets a value indicating whether it's bold because a finding mentions it, or the author labels it.</summary>
+    /// <summary>Gets a value indicating whether it's bold because a finding or the author mentions it.</summary>
     public bool IsEvidence { get; init; }
 
     /// <summary>Gets the fault that struck it, if the diagram must name that.</summary>

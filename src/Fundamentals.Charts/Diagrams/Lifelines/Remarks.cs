@@ -23,7 +23,7 @@ internal sealed record Remark(string Line, TimeSpan At, string Text, string Acti
     /// <summary>Gets a value indicating whether it has no label, because only a sentence or a step tells it.</summary>
     public bool IsBare { get; init; }
 
-    /// <summary>Gets a value indicating whether its label goes beside its line, instead of widening the picture.</summary>
+    /// <summary>Gets a value indicating whether its label goes beside its line, and takes no width.</summary>
     public bool IsAside { get; init; }
 
     public bool Repeats(Remark other) => Line == other.Line && At == other.At && Text == other.Text;
