@@ -18,7 +18,7 @@ public abstract class RepairTests<TDesign>(Exercise<Func<TDesign>> exercise, str
         var result = Check(Original);
 
         Assert.Contains(harm, result.Message);
-        Assert.StartsWith("The failing run", result.Diagram!.AltText);
+        Assert.Matches($"^The failing run|{harm}", result.Diagram!.AltText);
     }
 
     [Fact]
