@@ -25,7 +25,7 @@ public abstract class RepairTests<TDesign>(Exercise<Func<TDesign>> exercise, str
         var result = CheckWithHarm(StartingBug, Original);
 
         Assert.Contains(harm, result.Message);
-        Assert.StartsWith("The run with", result.Diagram!.AltText);
+        Assert.Matches($"^The failing run|{harm}", result.Diagram!.AltText);
     }
 
     [Fact]

@@ -27,8 +27,8 @@ internal static class FailureStory
         var (scene, callouts) = new FailureScene(run, new FailureFindings(run).Find()).Fit();
         var drawing = new Drawing(scene, Arrange(scene, callouts));
         return followsVerdict
-            ? drawing.Draw($"The run {Circumstances(run, faults)}", verdict: null)
-            : drawing.Draw(TitleOf(run, failure), new(Verdict(run, failure, faults), IsHarm: false));
+            ? drawing.Draw($"The failing run, {Circumstances(run, faults)}", verdict: null)
+            : drawing.Draw(TitleOf(run, failure), new(Verdict(run, failure, faults), IsHarm: true));
     }
 
     // The sentences are either all beside their events or all below the picture, so that the eye needn't jump.
@@ -61,7 +61,8 @@ internal static class FailureStory
         if (run.Violation is not null)
             return $"Invariant broken {Circumstances(run, faults)}.";
         var isInTitle = run.Trace.Failure is null && failure.Length <= MaxTitle;
-        return $"The run fails {Circumstances(run, faults)}.{(isInTitle ? "" : $" {Font.Clean(failure, Finding.MaxLetters)}")}";
+        var details = isInTitle ? "" : $" {Font.Clean(failure, Finding.MaxLetters)}";
+        return $"The run fails {Circumstances(run, faults)}.{details}";
     }
 
     // A long failure is usually an exception inside others, and the innermost one's first sentence says the most.
