@@ -31,7 +31,8 @@ internal static class DiagramHtml
     /// <summary>Returns a search's summary and, if it found a failure, its diagram and regression test.</summary>
     public static string Of(FaultSearch search)
     {
-        var summary = $"<p>{WebUtility.HtmlEncode($"{search}").Replace("\n", "<br>", StringComparison.Ordinal)}</p>";
+        var text = WebUtility.HtmlEncode($"{search}").Replace("\n", "<br>", StringComparison.Ordinal);
+        var summary = $"""<div role="status">{text}</div>""";
         return search.Failure is null ? summary : summary + Of(Lifelines.Of(search))
             + "<details><summary>Regression test</summary>"
             + $"<pre>{WebUtility.HtmlEncode(search.ToTest())}</pre></details>";

@@ -1,4 +1,4 @@
-// Brings a check's result into view, because an exercise's code can fill a laptop's whole window.
+// Brings the result of a check or a fault search into view, because its code can fill a laptop's whole window.
 import type { ExerciseSummary } from "../contract";
 import type { LiveCell } from "./cell";
 import type { Notebook } from "./notebook";
@@ -14,38 +14,61 @@ export class VerdictScrolling {
       const awaited = this.#awaited;
       if (awaited?.cell !== cell) return;
       this.#awaited = undefined;
-      // The last outputs reach the page after this event.
-      if (cell.isQueued && !awaited.hasMovedOn()) requestAnimationFrame(() => showVerdict(cell));
+      if (cell.isQueued && !awaited.hasMovedOn()) void this.#showOnceDrawn(cell);
     });
   }
 
   /** Whether the page scrolls to this cell's result. The presenter view turns to results by itself. */
-  appliesTo({ key }: LiveCell): boolean {
+  appliesTo({ key, outputs }: LiveCell): boolean {
     const isPresenting = document.documentElement.dataset.view === "presenter";
-    return !isPresenting && this.exercises.some(({ cell }) => cell === key);
+    const awaitsGuess = outputs.classList.contains("folded");
+    if (isPresenting || awaitsGuess) return false;
+    const isExercise = this.exercises.some(({ cell }) => cell === key);
+    return isExercise || verdictIn(outputs) !== undefined;
   }
 
   /** Call it when the reader has run a cell, once the focus is where it will stay. */
   follow(cell: LiveCell): void {
-    this.#awaited = this.appliesTo(cell) ? { cell, hasMovedOn: watchReader(cell) } : undefined;
+    // Any cell may turn out to end with a search.
+    this.#awaited = { cell, hasMovedOn: watchReader(cell) };
+  }
+
+  async #showOnceDrawn(cell: LiveCell): Promise<void> {
+    // The last outputs reach the page after the result, and a picture has no height until it's decoded.
+    await new Promise(requestAnimationFrame);
+    await Promise.allSettled([...cell.outputs.querySelectorAll("img")].map((image) => image.decode()));
+    if (this.appliesTo(cell)) showVerdict(cell);
   }
 }
 
 /** Returns a function that tells whether the reader has since turned to something other than the cell's result. */
 function watchReader(cell: LiveCell): () => boolean {
-  const before = { top: cell.root.getBoundingClientRect().top, focus: document.activeElement, hash: cell.hash };
+  const before = { box: cell.root.getBoundingClientRect(), focus: document.activeElement, hash: cell.hash };
   return () => {
     const { top, bottom } = cell.root.getBoundingClientRect();
-    const hasScrolledAway = top > before.top + NUDGE_PX || bottom < 0;
-    return hasScrolledAway || document.activeElement !== before.focus || cell.hash !== before.hash;
+    const hasGoneBack = top > before.box.top + NUDGE_PX;
+    // Shift+Enter may already have left the cell above the window.
+    const hasReadOn = bottom < Math.min(0, before.box.bottom - NUDGE_PX);
+    return hasGoneBack || hasReadOn || document.activeElement !== before.focus || cell.hash !== before.hash;
   };
 }
 
+function verdictIn(outputs: Element): Element | undefined {
+  return [...outputs.querySelectorAll(":scope > .out-html:has(> [role=status])")].at(-1);
+}
+
+/** Scrolls just far enough to show a result, so that some code stays in view. A tall one shows its top. */
 function showVerdict({ outputs }: LiveCell): void {
-  const verdict = outputs.querySelector(".out-html > [role=status]")?.parentElement ?? outputs.lastElementChild;
-  verdict?.scrollIntoView({ block: "nearest" });
-  const above = verdict?.previousElementSibling;
-  if (above?.matches(".chart")) above.scrollIntoView({ block: "nearest" });
+  const verdict = verdictIn(outputs) ?? outputs.lastElementChild;
+  if (!verdict) return;
+  verdict.scrollIntoView({ block: "nearest" });
+  const headerPx = parseFloat(getComputedStyle(document.documentElement).scrollPaddingTop);
+  const isTopHidden = verdict.getBoundingClientRect().top < headerPx;
+  if (isTopHidden) verdict.scrollIntoView({ block: "start" });
+
+  const above = verdict.previousElementSibling;
+  if (!above?.matches(".chart")) return;
+  above.scrollIntoView({ block: "nearest" });
   // In a short window, the verdict's message matters more than the top of its chart.
-  outputs.querySelector(".out-html > [role=status] > div")?.scrollIntoView({ block: "nearest" });
+  verdict.querySelector("[role=status] > div")?.scrollIntoView({ block: "nearest" });
 }

@@ -113,9 +113,11 @@ internal sealed class PageText
     {
         var id = cell.GetAttribute("id");
         Add(id is null ? null : $"{id}.code", TextOf(cell.QuerySelectorAll(".code").Take(1)), isCode: true);
-        // An exercise's saved verdict only says that it hasn't been solved.
-        var output = TextOf(cell.Children.Where(child =>
-            child.ClassList.Contains("outputs") && child.QuerySelector("[role=status]") is null));
+        // An exercise's saved verdict only says that it hasn't been solved, but a search's is worth finding.
+        var isCheck = cell.Closest(".exercise") is not null && cell.QuerySelector(".outputs [role=status]") is not null;
+        if (isCheck)
+            return;
+        var output = TextOf(cell.Children.Where(child => child.ClassList.Contains("outputs")));
         Add(id is null ? null : $"{id}.output", Shortened(output), isCode: true);
 
         static string Shortened(string text) =>

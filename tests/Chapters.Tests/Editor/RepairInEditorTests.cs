@@ -40,6 +40,27 @@ public sealed class RepairInEditorTests
         await InterruptAndRestartAsync(window, server);
     }
 
+    [Fact]
+    public async Task Search_InANewNotebook_ShowsTheTopOfItsResult()
+    {
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        var window = await server.OpenAsync("00-start-here.ipynb");
+        await window.TrustAsync();
+        await window.CommandAsync("View: Close All Editors");
+        // The result is taller than this window.
+        await window.Page.SetViewportSizeAsync(1366, 550);
+        await window.CommandAsync("Course: New Notebook");
+        await window.Line("record Order").ClickAsync();
+        await window.WaitForKernelAsync();
+
+        await window.Page.Keyboard.PressAsync("Control+Enter");
+
+        var verdict = window.Text.Locator(".output [role=status]", new() { HasText = "placed twice" }).First;
+        await window.UntilAsync(async () => await verdict.BoundingBoxAsync() is { Y: > 100 and < 180 });
+        await ExpectInViewAsync(verdict);
+    }
+
     private static async Task ExpectResultInViewAsync(EditorWindow window, string runKey, string result)
     {
         // From the first line of the code, the result is below the window.

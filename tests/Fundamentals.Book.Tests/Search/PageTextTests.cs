@@ -27,4 +27,18 @@ public sealed class PageTextTests
             ],
             entries[0].Passages);
     }
+
+    [Fact]
+    public void Read_Verdicts_IncludesASearchButNotAnExercise()
+    {
+        var entries = PageText.Read("a.html", """
+            <title>A</title><main><article><div class="prose"><h2 id="one">One</h2></div>
+            <div class="cell" id="cell-1"><div class="outputs"><div role="status">No failure</div></div></div>
+            <section class="exercise">
+            <div class="cell" id="cell-2"><div class="outputs"><div role="status">Not solved yet</div></div></div>
+            </section></article></main>
+            """);
+
+        Assert.Equal([new Passage("cell-1.output", "No failure", IsCode: true)], entries[0].Passages);
+    }
 }

@@ -90,10 +90,10 @@ export function errorOutput(name: string, message: string): vscode.NotebookCellO
 
 export const isError = ({ metadata }: vscode.NotebookCellOutput): boolean => metadata?.outputType === "error";
 
-/** Whether it's a check's verdict, as StatusText.cs words it. */
+/** Whether it's the result of a check or a fault search, which ExerciseHtml.cs and DiagramHtml.cs begin alike. */
 export function isVerdict({ items }: vscode.NotebookCellOutput): boolean {
-  const text = items.find(({ mime }) => mime === "text/plain");
-  return /^(✔ Solved|✘ Not right yet|○ Not solved yet)/.test(new TextDecoder().decode(text?.data));
+  const html = items.find(({ mime }) => mime === "text/html");
+  return new TextDecoder().decode(html?.data).startsWith('<div role="status"');
 }
 
 /** Whether it's one of the two warnings in CSharpSession.cs that an interrupt has left code running. */

@@ -10,7 +10,7 @@ export function addStepping(): vscode.Disposable {
     await vscode.commands.executeCommand("notebook.cell.executeAndSelectBelow");
     // The reader may have moved on while the cell ran.
     if (editor.selection.start !== cell.index + 1) return;
-    // A check scrolls to its verdict, however it was run.
+    // A check or a search scrolls to its verdict, however it was run.
     if (verdictOutputsOf(cell).length > 0) return;
     if (cell.outputs.length === 0) editor.revealRange(editor.selection);
     else editor.revealRange(new vscode.NotebookRange(cell.index, cell.index + 1), vscode.NotebookEditorRevealType.AtTop);

@@ -3,8 +3,9 @@ import * as vscode from "vscode";
 import { toSaved } from "../../shared/verdict";
 import type { Prediction, TextRequest, TextState } from "../contract";
 import { type CellAnswer, moveAnswers, readAnswers, saveAnswer } from "./answers";
-import { headingsOf, idOf, isCode, isOurs, keyOf, markersOf, rangeOf, textOf } from "./cells";
+import { headingsOf, idOf, isCode, isOurs, keyOf, markersOf, textOf } from "./cells";
 import { openAt } from "./opening";
+import { runWithoutScrolling } from "./verdicts";
 import { courseOf } from "./workspace";
 
 const PREDICT = /^\*\*Predict\.\*\*/m;
@@ -59,20 +60,18 @@ async function predict(
   const change = { guess: toSaved(typed.trim(), answer) };
   guarded(() => saveAnswer(notebook.uri.fsPath, keyOf(experiment), change));
   const fresh = { [keyOf(experiment)]: change };
-  const run = (cells: vscode.NotebookCell[]): Thenable<void> =>
-    vscode.commands.executeCommand("notebook.cell.execute", { ranges: cells.map(rangeOf), document: notebook.uri });
   running.add(experiment);
   try {
     send(cell, fresh);
     // VS Code doesn't draw a new output of a cell outside the window, so there would be nothing to scroll to.
     editor.revealRange(new vscode.NotebookRange(experiment.index, experiment.index + 1));
-    await run([experiment]);
+    await runWithoutScrolling([experiment], notebook.uri);
   } finally {
     running.delete(experiment);
   }
   const explanation = notebook.getCells().filter((each) => experimentBefore(each) === experiment);
   const results = explanation.filter((each) => isCode(each) && each.outputs.length === 0);
-  const finished = results.length > 0 ? run(results) : undefined;
+  const finished = results.length > 0 ? runWithoutScrolling(results, notebook.uri) : undefined;
   for (const text of explanation.filter((each) => !isCode(each))) send(text, fresh);
   await finished;
 }

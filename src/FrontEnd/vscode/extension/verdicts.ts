@@ -1,10 +1,22 @@
-// Brings a check's result into view, because an exercise's code can fill a laptop's whole window.
+// Brings the result of a check or a fault search into view, because its code can fill a laptop's whole window.
 import * as vscode from "vscode";
 import { CHART_MIME_TYPE, type ShowVerdict } from "../contract";
-import { idOf, markersOf } from "./cells";
+import { idOf, markersOf, rangeOf } from "./cells";
 import { isError, isVerdict } from "./outputs";
 
-/** Finds a check's verdict with the chart above it, or the error that an exercise got instead. */
+const unfollowed = new WeakSet<vscode.NotebookCell>();
+
+/** Runs cells for a caller that does its own scrolling, because two scrolls at once would pull against each other. */
+export async function runWithoutScrolling(cells: vscode.NotebookCell[], document: vscode.Uri): Promise<void> {
+  for (const cell of cells) unfollowed.add(cell);
+  try {
+    await vscode.commands.executeCommand("notebook.cell.execute", { ranges: cells.map(rangeOf), document });
+  } finally {
+    for (const cell of cells) unfollowed.delete(cell);
+  }
+}
+
+/** Finds a verdict with the chart above it, or the error that an exercise got instead. */
 export function verdictOutputsOf(cell: vscode.NotebookCell): vscode.NotebookCellOutput[] {
   const { outputs } = cell;
   const isExercise = markersOf(cell).tags?.includes("exercise") ?? false;
@@ -17,7 +29,7 @@ export function verdictOutputsOf(cell: vscode.NotebookCell): vscode.NotebookCell
 /** Waits for a run that has just started, and scrolls to its verdict unless the reader has moved on. */
 export async function showVerdictAfter(run: Promise<void>, cell: vscode.NotebookCell): Promise<void> {
   const editor = vscode.window.activeNotebookEditor;
-  if (editor?.notebook !== cell.notebook) return run;
+  if (editor?.notebook !== cell.notebook || unfollowed.has(cell)) return run;
   const hasMovedOn = watchReader(editor, cell);
   await run;
   const outputs = verdictOutputsOf(cell);

@@ -21,7 +21,7 @@ export async function showOutput(id: string): Promise<void> {
   await scroll(() => spanOf([id])?.top);
 }
 
-/** Scrolls just far enough to show a check's outputs, so that some code stays in view. */
+/** Scrolls just far enough to show a verdict's outputs, so that some code stays in view. Tall ones show their top. */
 export async function showVerdict(ids: string[]): Promise<void> {
   await until(() => ids.every(isLaidOut), AWAIT_OUTPUT_MS);
   await scroll((view) => {

@@ -1,9 +1,14 @@
 // Stands in for the engine in tests of the page. A cell outputs its name and its last line. "while (true)" never ends, a
 // line that starts with "throw" fails, and one that starts with "native" is unsupported. "solve 0.1" solves that exercise.
+// A last line "search" outputs a verdict with a picture that is taller than the window.
 // Edited code declares the name after each "var" and uses every other word.
 
 /** @param {string} text */
 const value = (text) => `<pre class="value">${text.replaceAll("&", "&amp;").replaceAll("<", "&lt;")}</pre>`;
+
+const TALL_PICTURE = btoa('<svg xmlns="http://www.w3.org/2000/svg" width="400" height="1500"/>');
+const SEARCH_RESULT = `<div class="out-html"><div role="status">Found a failure</div>
+  <img alt="The failing run" src="data:image/svg+xml;base64,${TALL_PICTURE}"></div>`;
 
 /** @param {string} code */
 function analyze(code) {
@@ -31,7 +36,9 @@ self.addEventListener("message", ({ data: { type, run, name, code, id, input } }
   const unsupported = /^native/m.test(code) ? "It needs native code." : undefined;
   if (code.startsWith("solve ")) self.postMessage({ type: "progress", text: JSON.stringify({ solved: code.split(" ").slice(1) }) });
   const ok = !unsupported && !/^throw/m.test(code);
-  const html = ok ? value(`${name}: ${code.trim().split("\n").at(-1)}`) : `<div class="error" role="note" aria-label="Error"><pre>${name} failed</pre></div>`;
+  const lastLine = code.trim().split("\n").at(-1);
+  const result = lastLine === "search" ? SEARCH_RESULT : value(`${name}: ${lastLine}`);
+  const html = ok ? result : `<div class="error" role="note" aria-label="Error"><pre>${name} failed</pre></div>`;
   if (!code.startsWith("#!import")) self.postMessage({ type: "output", run, html });
   self.postMessage({ type: "done", run, ok, unsupported, milliseconds: 250, mutated: [] });
 });
