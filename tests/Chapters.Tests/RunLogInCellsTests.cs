@@ -42,7 +42,7 @@ public sealed class RunLogInCellsTests(SessionWithTheCourse course) : IClassFixt
             @"9 ↳ await db.Call.* sends 0 to right",
             @"left request 1 +6 \(int item\) => items.Add\(item\) .*items gains 7",
             @"left job run 1 +9 ↳ .*during this await.*request 1.*items gains 7",
-            @"10 if \(items.Count > 0\) +// true",
+            @"10 if \(items.Count > 0\) +// condition is true",
             @"11 items.Clear\(\); +// items loses 7",
             @"left +crashes",
             @"left job run 2 +9 ↳ .*the crash ends this await",

@@ -111,7 +111,16 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     private CheckResult Measure(TDesign design)
     {
         var searchedRuns = _runs;
-        var measurement = exercise.Measure?.Invoke(design, Watch) ?? new();
+        Measurement measurement;
+        try
+        {
+            measurement = exercise.Measure?.Invoke(design, Watch) ?? new();
+        }
+        catch (SimulationException error) when (LoggedRun.IsFromDesign(error) && _current is { Trace.IsOn: true })
+        {
+            return ExplainThrow(design, failedRun: _runs - searchedRuns);
+        }
+
         if (measurement.Shortfall is not { } shortfall)
             return Pass(design, searchedRuns, measurement);
         var result = exercise.Wrong(shortfall.Message) with
@@ -124,6 +133,24 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
             Printed = _printed.Summarize(),
         };
         return measurement.Replay?.Explain(result, isCalm: false) ?? result;
+    }
+
+    // A measurement has no result to say how to repeat the run that threw, so this repeats it up to that run.
+    private CheckResult ExplainThrow(TDesign design, long failedRun)
+    {
+        var runs = 0;
+        var logged = new LoggedRun(record =>
+        {
+            exercise.Measure!(design, sim =>
+            {
+                Watch(sim);
+                runs++;
+                if (runs == failedRun)
+                    record(sim);
+            });
+            throw new InvalidOperationException(Unrepeatable);
+        });
+        return logged.Explain(exercise.Wrong(""), isCalm: true);
     }
 
     private CheckResult Pass(TDesign design, long searchedRuns, Measurement measurement)

@@ -7,7 +7,7 @@ namespace Fundamentals.Exercises.Repairs;
 /// <summary>The replay of a failing run, with its log, its prints and its exception.</summary>
 internal sealed class LoggedRun
 {
-    private readonly PrintedText _printed = new();
+    private PrintedText _printed = new();
     private Simulation _sim = null!;
     private RunLog _log = null!;
 
@@ -18,7 +18,7 @@ internal sealed class LoggedRun
     {
         try
         {
-            using (ConsoleTap.Divert(_printed.Add))
+            using (ConsoleTap.Divert(text => _printed.Add(text)))
                 Harm = replay(Record);
             Error = _sim.Trace.FirstError is { } thrown ? $"{thrown}{DescribeResponseTo(thrown)}" : null;
         }
@@ -58,6 +58,7 @@ internal sealed class LoggedRun
     private void Record(Simulation sim)
     {
         _sim = sim;
+        _printed = new PrintedText();
         sim.RecordState();
         _log = RunLog.Record(sim);
     }

@@ -67,7 +67,7 @@ internal sealed class CartHarm(Shoppers shoppers, CartWatcher left, CartWatcher 
         var copy = _trace.DeliveriesTo(Right).FirstOrDefault(delivery => delivery.Mentions(cart));
         var lastSent = _trace.SendsTo(Right).LastOrDefault(sent => sent.Mentions(cart));
         return copy.Mark($"right gets {cart}, and doesn't store that cart.")
-            ?? lastSent.Mark($"left sends {cart} for the last time, and it never arrives.");
+            ?? lastSent.Mark($"This is left's last attempt to send {cart}, which right never gets.");
     }
 
     private HarmMark? MarkLastContact(TraceEvent stored)

@@ -31,8 +31,11 @@ internal sealed class CheckoutTraffic
 
     public IEnumerable<CheckoutVisit> Visits => _visits.Values;
 
-    /// <summary>Plays the situations again with a log, up to a visit's, and marks what that customer got.</summary>
-    public static LoggedRun Replay(Action<Service> design, CheckoutVisit visit) => new(record =>
+    /// <summary>Plays the situations again with a log, up to a visit's.</summary>
+    /// <param name="design">The page.</param>
+    /// <param name="visit">The visit to mark.</param>
+    /// <param name="retried">The dependency whose second request is the damage, or null if the response is.</param>
+    public static LoggedRun Replay(Action<Service> design, CheckoutVisit visit, string? retried) => new(record =>
     {
         var traffic = new CheckoutTraffic(design, static _ => { }, isTraced: true);
         record(traffic._sim);
@@ -41,7 +44,7 @@ internal sealed class CheckoutTraffic
         traffic.Play(visit.Situation);
 
         // The shortfall already says what was expected and what happened.
-        return Evidence.HarmOf(sentence: "", traffic.Mark(visit));
+        return Evidence.HarmOf(sentence: "", traffic.Mark(visit, retried));
     });
 
     public List<CheckoutVisit> Play(CheckoutSituation situation)
@@ -82,13 +85,17 @@ internal sealed class CheckoutTraffic
         return health.Status is HttpStatusCode.OK ? HttpReply.OfText(text) : HttpReply.Of((int)health.Status);
     }
 
-    private HarmMark? Mark(CheckoutVisit visit)
+    private HarmMark? Mark(CheckoutVisit visit, string? retried)
     {
         var trace = _sim.Trace;
-        var posts = trace.SendsTo("stock").Where(sent => sent.Message!.Body is HttpCall call && IsForVisit(call));
-        var calls = $"POSTs: {visit.Posts.Count}, GETs: {visit.Gets.Count}";
-        return posts.ElementAtOrDefault(1).Mark("This is the customer's second POST.")
-            ?? trace.SendsTo(visit.Customer).FirstOrDefault().Mark($"It arrives after {Words.Time(visit.Wait)} ({calls}).")
+        if (retried is not null)
+        {
+            var requests = trace.SendsTo(retried).Where(sent => sent.Message!.Body is HttpCall call && IsForVisit(call));
+            return requests.ElementAtOrDefault(1).Mark($"This is the second request to {retried} for one customer.");
+        }
+
+        var response = trace.SendsTo(visit.Customer).FirstOrDefault();
+        return response.Mark($"The customer has this response after {Words.Time(visit.Wait)}.")
             ?? trace.SendsFrom(visit.Customer).FirstOrDefault().Mark("This request gets no response.");
 
         bool IsForVisit(HttpCall call) => call.Path.EndsWith($"/{visit.Customer}", StringComparison.Ordinal);

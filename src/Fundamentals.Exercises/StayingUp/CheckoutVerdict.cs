@@ -29,14 +29,15 @@ internal static class CheckoutVerdict
         var overload = new Miss(
             "Retries multiply the load on delivery",
             $"at most {MaxGetsForCrowd} requests for {CheckoutSituation.Crowd} customers",
-            $"{gets} requests for {situation.Customers} customers");
+            $"{gets} requests for {situation.Customers} customers",
+            Retried: "delivery");
         return Report(design, overload, visits.Last(visit => visit.Gets.Count > 1));
     }
 
     private static Miss? FindMiss(CheckoutVisit visit, IEnumerable<CheckoutVisit> everyone)
     {
         if (visit.Posts.Count > 1)
-            return new("A repeated POST reserves another copy", "one POST", $"{visit.Posts.Count} POSTs");
+            return new("A repeated POST reserves another copy", "one POST", $"{visit.Posts.Count} POSTs", Retried: "stock");
         if (visit.Wait > Deadline)
             return new("The response misses the deadline", $"at most {Write(Deadline)}", Write(visit.Wait));
 
@@ -60,7 +61,7 @@ internal static class CheckoutVerdict
     {
         Shortfall = new($"{miss.Harm}.", visit.Situation.Name, miss.Expected, miss.Got),
         Diagram = Draw(miss.Harm, visit),
-        Replay = CheckoutTraffic.Replay(design, visit),
+        Replay = CheckoutTraffic.Replay(design, visit, miss.Retried),
     };
 
     private static Diagram Draw(string title, CheckoutVisit visit)
@@ -95,5 +96,5 @@ internal static class CheckoutVerdict
 
     private static string Write(TimeSpan time) => $"{Math.Ceiling(time.TotalMilliseconds):N0} ms";
 
-    private sealed record Miss(string Harm, string Expected, string Got);
+    private sealed record Miss(string Harm, string Expected, string Got, string? Retried = null);
 }

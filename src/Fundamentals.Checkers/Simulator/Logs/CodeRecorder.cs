@@ -44,7 +44,7 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows)
         if (name is null)
             Begin(previous, line);
         else if (name is "")
-            rows.Continue(previous.Flow, line).Add(FactKind.Branch, value is true ? "true" : "false");
+            rows.Continue(previous.Flow, line).Add(FactKind.Branch, $"condition is {ValueText.Of(value)}");
         else if (ValueText.IsData(value))
             Assign(previous.Flow, line, name, ValueText.Of(value));
     }

@@ -110,7 +110,7 @@ internal sealed class EventRecorder : IRunObserver
         var type = error.GetType().Name;
         var place = line is { Code: "" } ? $" in {line}" : "";
         if (Responses.DescribeFailedCall(error) is not null)
-            row.Add(FactKind.Event, $"throws {type}");
+            row.Add(FactKind.Event, $"throws {type}, so the lines after it don't run");
         else
             row.Add(FactKind.Exception, $"throws {type}{place}: {ValueText.Shorten(error.Message)}");
     }

@@ -43,7 +43,11 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
         if (step is not { Kind: TraceKind.Deliver } end)
         {
             var isTimeout = step is { Kind: TraceKind.Timeout, Detail: null };
-            row.Add(FactKind.Event, $"the call to {callee} {(isTimeout ? "times out" : "is canceled")}");
+            var ending = $"the call to {callee} {(isTimeout ? "times out" : "is canceled")}";
+
+            // This is where the model's code first notices the fault.
+            row.IsFault = trace.Strikes.Exists(strike => strike.Sent.Message!.Request == call.Request.Request);
+            row.Add(row.IsFault ? FactKind.Fault : FactKind.Event, ending);
             return;
         }
 
@@ -67,7 +71,7 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
         };
         if (rows.Open is { Events: [.., var last] } sending && last == drop.Cause)
         {
-            sending.Add(FactKind.Fault, $"the message {fate}");
+            sending.Add(FactKind.Fault, $"that message {fate}");
             return sending;
         }
 
@@ -88,7 +92,7 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
             var row = rows.Backward().FirstOrDefault(row => row.Events.Contains(sent.Id));
             row?.IsFault = true;
             if (fault.Kind is FaultKind.Delay)
-                row?.Add(FactKind.Fault, $"the message is delayed by {Code.Words(fault.Delay)}");
+                row?.Add(FactKind.Fault, $"that message is delayed by {Code.Words(fault.Delay)}");
         }
     }
 

@@ -23,7 +23,7 @@ internal sealed class WaitRecorder(LogRows rows, CodeRecorder code)
             return null;
         var row = rows.Add(start.Row.Flow, start.Row.HasCode ? start.Row.Line : null, isContinued: true);
         code.Current = row;
-        if (!start.Statement.IsPassed)
+        if (row.HasCode && !start.Statement.IsPassed)
             AddOtherFlows(row, since: start.Row.Number);
         return row;
     }

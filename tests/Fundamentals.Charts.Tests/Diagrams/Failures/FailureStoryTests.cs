@@ -98,7 +98,7 @@ public sealed class FailureStoryTests
     {
         var token = TestContext.Current.CancellationToken;
 
-        var html = DiagramHtml.Of(FaultSearch.Run(BuggyDesigns.DoubleCharge, cancellationToken: token));
+        var html = SearchResult.Html(FaultSearch.Run(BuggyDesigns.DoubleCharge, cancellationToken: token));
 
         Assert.Matches(@"(?s)<img .*<details><summary>Regression test</summary><pre>\[Fact].*</details>$", html);
     }
