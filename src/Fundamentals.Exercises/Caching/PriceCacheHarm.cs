@@ -19,10 +19,19 @@ internal static class PriceCacheHarm
         if (!saved.Exists())
             return HarmOf($"{page.What} showed {shown.Euros} EUR, which the database never held.", served);
 
-        return HarmOf(
-            $"{page.What} showed {shown.Euros} EUR from {response.Node} after Maya had saved {savedEuros} EUR.",
-            saved.Mark($"{saved.Node} tells Maya that {savedEuros} EUR is saved."),
-            MarkLateFill(trace, response, shown, savedEuros) ?? served);
+        // Each query creates a row, so the same object identifies the query that the page's price came from.
+        var fill = trace.DeliveriesTo(response.Node).FirstOrDefault(each => ReferenceEquals(each.Message!.Body, shown));
+        var change = trace.DeliveriesTo(PriceCacheShop.Database).FirstOrDefault(each => each.Message!.Body is SetPrice);
+        var save = shoppers.Served.Last(wait => wait.What == PriceCacheShop.MayasSave);
+        var when = fill.Id > change.Id ? $"after the change to {savedEuros} EUR" : "during Maya's save";
+        var lateFill = fill.Id > save.EventsAtStart
+            ? fill.Mark($"{fill.Node} gets {shown.Euros} EUR {when}, and serves it later.")
+            : null;
+        var confirmation = saved.Mark($"{saved.Node} tells Maya that {savedEuros} EUR is saved.");
+        var sentence = $"{page.What} showed {shown.Euros} EUR from {response.Node} after Maya had saved {savedEuros} EUR.";
+        return fill.Id > saved.Id
+            ? HarmOf(sentence, confirmation, lateFill)
+            : HarmOf(sentence, lateFill ?? confirmation, served);
     }
 
     public static Harm FindLostChange(Shoppers shoppers, int storedEuros)
@@ -37,15 +46,4 @@ internal static class PriceCacheHarm
         shoppers.Served.LastOrDefault(wait => wait.What == PriceCacheShop.MayasSave) is { } save
             ? shoppers.Simulation.Trace.ResponseTo(save)
             : default;
-
-    private static HarmMark? MarkLateFill(Trace trace, TraceEvent response, PriceRow shown, int savedEuros)
-    {
-        var change = trace.DeliveriesTo(PriceCacheShop.Database).FirstOrDefault(each => each.Message!.Body is SetPrice);
-
-        // Each query creates a row, so the same object identifies the query that the page's price came from.
-        var fill = trace.DeliveriesTo(response.Node).FirstOrDefault(each => ReferenceEquals(each.Message!.Body, shown));
-        return fill.Id > change.Id
-            ? fill.Mark($"{fill.Node} gets {shown.Euros} EUR after the change to {savedEuros} EUR, and serves it later.")
-            : null;
-    }
 }

@@ -18,10 +18,12 @@ internal static class PhoneNumberHarm
         // Sending an old number may be harmless if the new one is sent too.
         var isSavedSent = sentSince.Exists(sent => sent.Mentions(saved));
         var oldCopy = isSavedSent || shown == "" ? default : sentSince.Find(sent => sent.Mentions(shown));
+        var sentence = $"Ann saved “{saved}”, and a later load showed “{shown}”.";
+        if (oldCopy.Message is { To: var server })
+            return HarmOf(sentence, oldCopy.Mark($"api sends “{shown}” to {server}, after “{saved}” was saved."));
         return HarmOf(
-            $"Ann saved “{saved}”, and a later load showed “{shown}”.",
-            oldCopy.Mark($"api sends “{shown}” to {oldCopy.Message?.To}, after “{saved}” was saved.")
-                ?? trace.MarkResult(shoppers.Waits[^2], $"api finishes {shoppers.Waits[^2].What}"),
+            sentence,
+            trace.MarkResult(shoppers.Waits[^2], $"api finishes {shoppers.Waits[^2].What}"),
             trace.MarkResult(load, $"api loads “{shown}”"));
     }
 

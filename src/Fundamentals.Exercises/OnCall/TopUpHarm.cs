@@ -17,7 +17,7 @@ internal sealed class TopUpHarm(Shoppers shoppers, TopUps.Books books)
         var euros = EurosOf(_charged.LastOrDefault());
         var unspentBefore = books.UnspentEuros - euros;
         return HarmOf(
-            $"The bank charged Ann another {euros} euros when she had already paid {unspentBefore} more than she'd spent.",
+            $"The bank charged Ann another {euros} euros while {unspentBefore} euros of her money were still unspent.",
             _charged.TakeLast(2).Select(MarkCharge));
     }
 

@@ -50,9 +50,15 @@ internal sealed class LoggedRun
         {
             Message = string.Join(' ', sentences.Where(sentence => !string.IsNullOrEmpty(sentence))),
             Harm = Harm is { Sentence: not "" } ? Harm : null,
-            Log = _log.View([.. (Harm?.Marks ?? []).Select(mark => (mark.EventId, mark.Text))]),
+            Log = _log.View([.. (Harm?.Marks ?? []).Select(ToLogMark)]),
             Printed = _printed.Summarize(),
         };
+    }
+
+    private LogMark ToLogMark(HarmMark mark)
+    {
+        var marked = _sim.Trace.EventWith(mark.EventId);
+        return new(mark.EventId, mark.Text, IsResult: marked.IsStep() && !_sim.Trace.Nodes.Contains(marked.Node));
     }
 
     private void Record(Simulation sim)

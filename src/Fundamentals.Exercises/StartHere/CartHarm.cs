@@ -15,6 +15,8 @@ internal sealed class CartHarm(Shoppers shoppers, CartWatcher left, CartWatcher 
 
     private TraceEvent LastResponse => _trace.SendOf(_trace.DeliveriesTo("Ann").LastOrDefault());
 
+    private TraceEvent LastToRight => _trace.SendsTo(Right).LastOrDefault(sent => sent.Node == Left);
+
     public Harm FindRollback()
     {
         var changes = right.ListChanges().ToList();
@@ -49,10 +51,14 @@ internal sealed class CartHarm(Shoppers shoppers, CartWatcher left, CartWatcher 
     {
         var stored = left.ListChanges().LastOrDefault().Step;
         var sentence = $"Ann's cart ended up with {Describe(left.Cart)} on left, but {Describe(right.Cart)} on right.";
-        return HarmOf(
-            sentence,
-            stored.Mark($"left stores {Describe(left.Cart)}."),
-            MarkFateOfCopy() ?? MarkLastContact(stored));
+        if ((MarkFateOfCopy() ?? MarkLastContact(stored)) is { } mark)
+            return HarmOf(sentence, stored.Mark($"left stores {Describe(left.Cart)}."), mark);
+
+        // What's missing is a step, so there is none to mark.
+        var length = Words.Time(shoppers.Simulation.Now);
+        return LastToRight.Exists()
+            ? HarmOf($"{sentence} In a run of {length}, left last tried to reach right at {Words.Time(LastToRight.At)}.")
+            : HarmOf($"{sentence} left never sent right anything.");
     }
 
     private static string Describe(string? cart) => cart ?? "no books";
@@ -65,16 +71,13 @@ internal sealed class CartHarm(Shoppers shoppers, CartWatcher left, CartWatcher 
         if (changes.Exists(change => change.After == cart))
             return changes[^1].Step.Mark($"right stores {Describe(right.Cart)}, and keeps that to the end.");
         var copy = _trace.DeliveriesTo(Right).FirstOrDefault(delivery => delivery.Mentions(cart));
-        var lastSent = _trace.SendsTo(Right).LastOrDefault(sent => sent.Mentions(cart));
-        return copy.Mark($"right gets {cart}, and doesn't store that cart.")
-            ?? lastSent.Mark($"This is left's last attempt to send {cart}, which right never gets.");
+        return copy.Mark($"right gets {cart}, and doesn't store that cart.");
     }
 
     private HarmMark? MarkLastContact(TraceEvent stored)
     {
-        var sent = _trace.SendsTo(Right).LastOrDefault(each => each.Node == Left);
-        if (sent.Id > stored.Id)
-            return _trace.ArrivalOf(sent).Exists() ? null : sent.Mark("left's last message to right never arrives.");
+        if (LastToRight.Id > stored.Id)
+            return null;
 
         var heard = _trace.DeliveriesTo(Left).FirstOrDefault(each => each.Id > stored.Id && each.Message!.From == Right);
         return heard.Mark("left hears from right, and never sends it anything again.");

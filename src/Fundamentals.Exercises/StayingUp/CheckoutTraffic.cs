@@ -85,18 +85,23 @@ internal sealed class CheckoutTraffic
         return health.Status is HttpStatusCode.OK ? HttpReply.OfText(text) : HttpReply.Of((int)health.Status);
     }
 
-    private HarmMark? Mark(CheckoutVisit visit, string? retried)
+    private HarmMark?[] Mark(CheckoutVisit visit, string? retried)
     {
         var trace = _sim.Trace;
         if (retried is not null)
         {
             var requests = trace.SendsTo(retried).Where(sent => sent.Message!.Body is HttpCall call && IsForVisit(call));
-            return requests.ElementAtOrDefault(1).Mark($"This is the second request to {retried} for one customer.");
+            return
+            [
+                requests.FirstOrDefault().Mark($"The shop calls {retried}."),
+                requests.ElementAtOrDefault(1).Mark($"The shop calls {retried} again for the same page."),
+            ];
         }
 
         var response = trace.SendsTo(visit.Customer).FirstOrDefault();
-        return response.Mark($"The customer has this response after {Words.Time(visit.Wait)}.")
-            ?? trace.SendsFrom(visit.Customer).FirstOrDefault().Mark("This request gets no response.");
+        return response.Exists()
+            ? [response.Mark($"The customer has waited for {Words.Time(visit.Wait)}.")]
+            : [trace.SendsFrom(visit.Customer).FirstOrDefault().Mark("This request gets no response.")];
 
         bool IsForVisit(HttpCall call) => call.Path.EndsWith($"/{visit.Customer}", StringComparison.Ordinal);
     }

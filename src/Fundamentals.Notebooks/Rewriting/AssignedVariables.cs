@@ -3,7 +3,7 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Fundamentals.Notebooks.Rewriting;
 
-/// <summary>Finds, from syntax alone, the variables that a statement is certain to assign.</summary>
+/// <summary>Finds, from syntax alone, the variables that a statement is certain to assign or add to.</summary>
 internal sealed class AssignedVariables(SyntaxNode cell)
 {
     // Any other name may be a property, and reading that would run code.
@@ -15,6 +15,8 @@ internal sealed class AssignedVariables(SyntaxNode cell)
         var names = node switch
         {
             LocalDeclarationStatementSyntax { IsConst: false } local => In(local.Declaration),
+            ExpressionStatementSyntax { Expression: InvocationExpressionSyntax { Expression: var method } }
+                when method is MemberAccessExpressionSyntax { Name.Identifier.Text: "Add" } add => Targets(add.Expression),
             ExpressionStatementSyntax statement => In(statement.Expression),
             IfStatementSyntax test => In(test.Condition),
             ForStatementSyntax { Declaration: { } declaration } => In(declaration),
@@ -34,6 +36,7 @@ internal sealed class AssignedVariables(SyntaxNode cell)
 
     private IEnumerable<string> In(ExpressionSyntax expression) => expression switch
     {
+        AssignmentExpressionSyntax { OperatorToken.Text: "=" } chain => Targets(chain.Left).Concat(In(chain.Right)),
         AssignmentExpressionSyntax assignment => Targets(assignment.Left),
         PostfixUnaryExpressionSyntax { OperatorToken.Text: "++" or "--" } step => Targets(step.Operand),
         PrefixUnaryExpressionSyntax { OperatorToken.Text: "++" or "--" } step => Targets(step.Operand),

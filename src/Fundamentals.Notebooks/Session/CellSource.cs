@@ -63,7 +63,7 @@ internal sealed class CellSource(Origin origin)
         var end = span.Start;
         foreach (var token in Root.DescendantTokens(span).Where(token => span.Contains(token.SpanStart)))
         {
-            if (token.SpanStart > end && token.Text != ".")
+            if (token.SpanStart > end && token.Text != "." && code is not [.., '('])
                 code.Append(' ');
             code.Append(token.Text);
             end = token.Span.End;

@@ -97,7 +97,9 @@ public sealed class PaymentRepairTests() : RepairTests<Parts>(Chapter01.RepairPa
 
     [Fact]
     public void Check_ARequestThatThrows_SaysWhat() =>
-        Assert.Equal("Your code threw FormatException: hm", Check(Original with { PayOrder = (_, _) => throw new FormatException("hm") }).Message);
+        Assert.Matches(
+            @"^shop throws FormatException in .*, line \d+: hm",
+            Check(Original with { PayOrder = (_, _) => throw new FormatException("hm") }).Message);
 
     private static Task<object> CallOnce(Client shop, string order) => shop.Call("pay-1", order);
 

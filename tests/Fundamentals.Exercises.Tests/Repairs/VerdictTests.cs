@@ -27,7 +27,7 @@ public sealed class VerdictTests
 
         var message = Check((shop, key) => shop.Call(servers[0], new Order(key)), ChargeEveryTime);
 
-        Assert.StartsWith("Invariant broken: an order is charged twice", message);
+        Assert.Contains("Invariant broken: an order is charged twice", message);
     }
 
     [Fact]
@@ -63,7 +63,7 @@ public sealed class VerdictTests
             charges.Add(order.Key);
         }));
 
-        Assert.Matches("ledger threw DuplicateNameException .*Duplicate key.* as an UnavailableException", message);
+        Assert.Matches("ledger throws DuplicateNameException .*line .*Duplicate key.* as an UnavailableException", message);
     }
 
     [Theory]

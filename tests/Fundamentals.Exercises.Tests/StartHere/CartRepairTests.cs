@@ -46,8 +46,8 @@ public sealed class CartRepairTests() : RepairTests<Parts>(Chapter00.RepairCart,
     private protected override Dictionary<string, string[]> Harms => new()
     {
         [StartingBug] =
-            ["1 book on left, but no books on right", "Deliver left: .*1 book", "Send left: .*never arrives"],
-        ["awaiting the retries"] = ["no books on right", "Deliver left", "Send left: .*never arrives"],
+            ["1 book on left, but no books on right.*last tried .* at 1 ms"],
+        ["awaiting the retries"] = ["no books on right.*last tried"],
         ["no version check"] = ["from 3 books to no books", "Deliver right: .*stores 3", "Deliver right: .*replaces"],
         ["the larger cart wins"] = ["4 books on left, but 5", "Deliver left", "Deliver right: right gets 4 books"],
         ["ignoring writes"] = ["save of 1 book succeeded", "Send left"],

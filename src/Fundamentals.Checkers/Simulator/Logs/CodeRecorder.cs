@@ -111,9 +111,9 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows)
 
     private void Assign(Flow flow, SourceLine line, string name, string text)
     {
-        var assignment = $"{name} = {text}";
         var changes = _variables.TakeChanges();
-        rows.Open?.Facts.AddRange(changes.Where(change => change.Variable != name));
+        var own = changes.Find(change => change.Variable == name);
+        rows.Open?.Facts.AddRange(changes.Where(change => change != own));
 
         // A loop comes back to its head for each item.
         var row = rows.Continue(flow, line);
@@ -123,8 +123,9 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows)
             row = rows.Add(flow, line, isContinued: true);
         }
 
-        var isDeclaration = line.Code.Contains($"var {name}", StringComparison.Ordinal);
+        // Setting a flag that is already set changes nothing, but other requests still need to hear of it.
+        var isWrite = line.Code.StartsWith($"{name} =", StringComparison.Ordinal) && _variables.Holds(name, text);
         row.Facts.RemoveAll(fact => fact.Text == $"gets {text}");
-        row.Add(!isDeclaration && _variables.Holds(name, text) ? FactKind.Change : FactKind.Value, assignment, name);
+        row.Facts.Add(own ?? new(isWrite ? FactKind.Change : FactKind.Value, $"{name} = {text}", name));
     }
 }

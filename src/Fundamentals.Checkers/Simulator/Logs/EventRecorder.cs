@@ -12,7 +12,6 @@ internal sealed class EventRecorder : IRunObserver
     private readonly MessageRecorder _messages;
     private readonly WaitRecorder _waits;
     private readonly Dictionary<string, string> _states = [];
-    private readonly Dictionary<string, TimeSpan> _lateStarts = [];
     private readonly StringBuilder _printed = new();
     private int _stateChanges;
 
@@ -91,13 +90,6 @@ internal sealed class EventRecorder : IRunObserver
         row.Events.Add(Trace.Current);
         if (wait is CallWait call)
             _messages.EndCall(row, call, Trace.Current > 0 ? Trace.Events[(int)Trace.Current - 1] : null);
-
-        // A user's first wait is for its start.
-        var isLateStart = _lateStarts.Remove(wait.Caller.Name, out var delay);
-        if (!isLateStart)
-            return;
-        row.IsFault = true;
-        row.Add(FactKind.Fault, $"starts {Code.ExactWords(delay)} late");
     }
 
     public void OnThrown(Exception error)
@@ -160,9 +152,6 @@ internal sealed class EventRecorder : IRunObserver
 
     private LogRow? AddFault(string node, FaultChange change)
     {
-        if (change.Fault.Kind is FaultKind.LateStart)
-            _lateStarts[node] = change.Fault.Delay;
-
         // These begin with the run, long before they have an effect.
         if (change.Fault is { Aim: not null } or { Kind: FaultKind.LateStart })
             return null;
@@ -183,9 +172,11 @@ internal sealed class EventRecorder : IRunObserver
             return Rows.Open;
         var row = _code.Here(node);
         var text = ValueText.Shorten(note);
-        if (row.HasCode)
+        var isForModel = Trace.IsService(node) && row.Flow.LastLine is not null; // such as Polly's retries
+        var repeatsTimeout = note == Client.TimesOut && row.Has(FactKind.Fault);
+        if (row.HasCode || isForModel)
             row.Add(FactKind.Output, $"notes “{text}”");
-        else
+        else if (!repeatsTimeout)
             row.Add(FactKind.Event, text);
         return row;
     }

@@ -1,22 +1,25 @@
 namespace Fundamentals.Simulator;
 
 /// <summary>
-/// Orders a log's rows by their distance from the damage and the faults, along requests and messages. That chooses
-/// what to show first, and blames nothing.
+/// Orders a log's rows by their distance from the damage and the faults, along variables, requests and messages. That
+/// chooses what to show first, and blames nothing.
 /// </summary>
 internal sealed class LogFocus
 {
     // The distance between two rows, by what connects them.
     private const int SameStep = 1;
-    private const int SameFlow = 3;
-    private const int Message = 3;
-    private const int Neighbor = 7;
+    private const int SameVariable = 1;
+    private const int SameFlow = 2;
+    private const int Message = 2;
+    private const int Neighbor = 20;
 
-    // How far behind the damage the rows around a fault begin.
-    private const int FaultHandicap = 4;
+    // What follows from a row says less than what led to it, and a fault says less than the damage.
+    private const int ForwardPenalty = 4;
+    private const int FaultPenalty = 4;
 
-    // How much further away a row counts if it changes and decides nothing.
-    private const int RoutineHandicap = 3;
+    // How much further away a row counts if it changes and decides nothing, or isn't even the model's code.
+    private const int RoutinePenalty = 4;
+    private const int NoCodePenalty = 7;
 
     private const int MaxFaults = 4;
     private const int MaxOutputs = 2;
@@ -28,26 +31,26 @@ internal sealed class LogFocus
     {
         _rows = rows;
         _links = [.. rows.Select(_ => new List<(int, int)>())];
-        var indexes = rows.Index().ToDictionary(each => each.Item.Number, each => each.Index);
-        Dictionary<Flow, int> latest = [];
-        foreach (var (index, row) in rows.Index())
-        {
-            if (index > 0)
-                Link(index - 1, index, Neighbor);
-            if (latest.TryGetValue(row.Flow, out var previous))
-                Link(previous, index, rows[previous].Step == row.Step ? SameStep : SameFlow);
-            foreach (var related in row.Related.Where(indexes.ContainsKey))
-                Link(indexes[related], index, Message);
-            latest[row.Flow] = index;
-        }
+        LinkEvents();
+        LinkVariables();
     }
 
     /// <summary>Returns the indexes of all rows, the most relevant first.</summary>
     public static List<int> Rank(List<LogRow> rows) => rows.Count == 0 ? [] : new LogFocus(rows).Rank();
 
-    private static bool IsTelling(LogRow row) =>
-        row.Facts.Exists(fact => fact.Kind is FactKind.Branch or FactKind.Value or FactKind.Change or FactKind.Meanwhile)
-        || (row.HasCode && !row.IsContinued);
+    private static int PenaltyOf(LogRow row)
+    {
+        if (!row.HasCode && !row.Has(FactKind.Output))
+            return row.Has(FactKind.Change) ? RoutinePenalty : NoCodePenalty;
+        var isJump = !row.IsContinued && WordsOf(row).FirstOrDefault() is "return" or "catch" or "throw";
+        return isJump || row.Facts.Exists(fact => fact.Kind is not FactKind.Event) ? 0 : RoutinePenalty;
+    }
+
+    private static string[] WordsOf(LogRow row)
+    {
+        var letters = (row.Line?.Code ?? "").Select(letter => char.IsLetterOrDigit(letter) || letter == '_' ? letter : ' ');
+        return string.Concat(letters).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    }
 
     private List<int> Rank()
     {
@@ -55,9 +58,9 @@ internal sealed class LogFocus
         if (damage.Count == 0)
             damage.AddRange(FindEnd());
         var faults = Find(row => row.IsFault).Take(MaxFaults).ToList();
-        var distances = Measure([.. damage.Select(row => (row, 0)), .. faults.Select(row => (row, FaultHandicap))]);
+        var distances = Measure([.. damage.Select(row => (row, 0)), .. faults.Select(row => (row, FaultPenalty))]);
         var nearest = Enumerable.Range(0, _rows.Count)
-            .OrderBy(row => distances[row] + (IsTelling(_rows[row]) ? 0 : RoutineHandicap))
+            .OrderBy(row => distances[row] + PenaltyOf(_rows[row]))
             .ThenByDescending(row => row).ToList();
         var outputs = nearest.Where(row => _rows[row].Has(FactKind.Output)).Take(MaxOutputs);
         return [.. damage.Concat(faults).Concat(outputs).Concat(nearest).Distinct()];
@@ -69,10 +72,44 @@ internal sealed class LogFocus
     private IEnumerable<int> Find(Func<LogRow, bool> matches) =>
         Enumerable.Range(0, _rows.Count).Where(index => matches(_rows[index]));
 
-    private void Link(int one, int other, int distance)
+    private void LinkEvents()
     {
-        _links[one].Add((other, distance));
-        _links[other].Add((one, distance));
+        Dictionary<int, int> byNumber = [];
+        Dictionary<Flow, int> latest = [];
+        foreach (var (index, row) in _rows.Index())
+        {
+            if (index > 0)
+                Link(index - 1, index, Neighbor);
+            if (latest.TryGetValue(row.Flow, out var previous))
+                Link(previous, index, _rows[previous].Step == row.Step ? SameStep : SameFlow);
+            foreach (var related in row.Related.Where(byNumber.ContainsKey))
+                Link(byNumber[related], index, Message);
+            latest[row.Flow] = index;
+            byNumber[row.Number] = index;
+        }
+    }
+
+    // Links a line to the latest write of each variable that it names: in its own flow, or else on its node.
+    private void LinkVariables()
+    {
+        Dictionary<(object Owner, string Name), int> writes = [];
+        foreach (var (index, row) in _rows.Index())
+        {
+            foreach (var name in WordsOf(row))
+            {
+                if (writes.TryGetValue((row.Flow, name), out var write) || writes.TryGetValue((row.Flow.Node, name), out write))
+                    _links[index].Add((write, SameVariable));
+            }
+
+            foreach (var fact in row.Facts.Where(fact => fact.Variable is not null))
+                writes[(fact.Kind is FactKind.Change ? row.Flow.Node : row.Flow, fact.Variable!)] = index;
+        }
+    }
+
+    private void Link(int earlier, int later, int distance)
+    {
+        _links[later].Add((earlier, distance));
+        _links[earlier].Add((later, _rows[earlier].Step == _rows[later].Step ? distance : distance + ForwardPenalty));
     }
 
     // Dijkstra's algorithm.

@@ -40,9 +40,6 @@ internal sealed record LogRow(int Number, TimeSpan At, long Step, Flow Flow)
     /// <summary>Gets or sets whether a fault strikes here, instead of merely having another effect.</summary>
     public bool IsFault { get; set; }
 
-    /// <summary>Gets or sets the request that arrives here, as text, or null.</summary>
-    public string? Request { get; set; }
-
     public List<LogFact> Facts { get; init; } = [];
 
     /// <summary>Gets the IDs of the trace events that it shows.</summary>

@@ -12,20 +12,16 @@ internal sealed class LogView
     private readonly bool _hasSeveralCells;
 
     /// <param name="recorded">The rows, which stay unchanged.</param>
-    /// <param name="marks">The trace events that show the damage, each with a sentence. The last is the harm.</param>
+    /// <param name="marks">The trace events that show the damage. The last is the harm.</param>
     /// <param name="endsAtHarm">Whether the log ends because a rule broke.</param>
-    public LogView(List<LogRow> recorded, IReadOnlyList<(long Event, string Text)> marks, bool endsAtHarm)
+    public LogView(List<LogRow> recorded, IReadOnlyList<LogMark> marks, bool endsAtHarm)
     {
         var rows = recorded.ConvertAll(row => row with { Facts = [.. row.Facts] });
-        foreach (var (id, text) in marks)
-        {
-            var marked = rows.SkipWhile(row => !row.Events.Contains(id)).FirstOrDefault(IsWorthShowing);
-            marked?.Add(id == marks[^1].Event ? FactKind.Harm : FactKind.Contrast, text);
-        }
-
+        foreach (var mark in marks)
+            RowFor(mark, rows)?.Add(mark == marks[^1] ? FactKind.Harm : FactKind.Contrast, mark.Text);
         rows = rows.FindAll(IsWorthShowing);
         if (endsAtHarm && marks.Count == 0)
-            rows.LastOrDefault()?.Add(FactKind.Harm, "Now the rule is broken.");
+            InsertAfter(rows.Count - 1, rows)?.Add(FactKind.Harm, "Now the rule is broken.");
         _rows = Repeats.Collapse(rows);
         _hasSeveralCells = _rows.Select(row => row.Line?.File).OfType<string>().Distinct().Skip(1).Any();
         var ranking = LogFocus.Rank(_rows);
@@ -46,6 +42,27 @@ internal sealed class LogView
         _ when Whole.Exists(line => line.Skipped > 0) => $"More of the run, in {Math.Min(_rows.Count, MaxRows)} rows",
         var count => $"The whole run, in {count} rows",
     };
+
+    private static LogRow? RowFor(LogMark mark, List<LogRow> rows)
+    {
+        if (rows.Find(row => row.Events.Contains(mark.Event)) is not { } marked)
+            return null;
+        if (mark.IsResult)
+            return InsertAfter(rows.FindLastIndex(IsInStep), rows);
+        return rows.Find(row => row.Number >= marked.Number && IsInStep(row) && IsWorthShowing(row)) ?? marked;
+
+        bool IsInStep(LogRow row) => row.Step == marked.Step && row.Flow == marked.Flow;
+    }
+
+    // An outcome gets a row without code, so that it doesn't blame the line that happened to run last.
+    private static LogRow? InsertAfter(int index, List<LogRow> rows)
+    {
+        var above = rows.ElementAtOrDefault(index);
+        if (above is not { HasCode: true })
+            return above;
+        rows.Insert(index + 1, new LogRow(above.Number, above.At, above.Step, above.Flow));
+        return rows[index + 1];
+    }
 
     // A gap of one row takes nearly as much room as the row.
     private static IEnumerable<int> ChooseOpen(List<int> ranking)
@@ -86,6 +103,7 @@ internal sealed class LogView
             AddGap(index - next + _rows[next..(index + 1)].Sum(each => each.DroppedBefore));
             var isNewFlow = row.Flow != above?.Flow || index > next;
             var time = LogText.Time(row.At);
+            function = isNewFlow ? null : function;
             var isNewFunction = row.HasCode && row.Line!.Function != function;
             lines.Add(new ShownRow
             {
@@ -111,6 +129,12 @@ internal sealed class LogView
         }
     }
 }
+
+/// <summary>A sentence about a trace event.</summary>
+/// <param name="Event">The event's ID.</param>
+/// <param name="Text">The sentence.</param>
+/// <param name="IsResult">Whether it says what a user made of the event, which is known only after that step.</param>
+internal sealed record LogMark(long Event, string Text, bool IsResult);
 
 /// <summary>A row that is ready to be written, or a gap. It leaves out what it shares with the row above.</summary>
 internal sealed record ShownRow

@@ -28,10 +28,9 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
         if (IsResponse(message) && !isStateMachine)
             return null;
         var number = _handled[message.To] = _handled.GetValueOrDefault(message.To) + 1;
-        var label = $"{(isStateMachine ? "message" : "request")} {number}";
+        var label = isStateMachine ? "" : $"request {number}";
         var row = rows.Add(new Flow(message.To, label, cause: SenderOf(message)));
-        row.Request = ValueText.Of(message.Body);
-        row.Add(FactKind.Event, $"gets {row.Request} from {message.From}");
+        row.Add(FactKind.Event, $"gets {ValueText.Of(message.Body)} from {message.From}");
         DescribeJourney(row, arrival);
         return code.Current = row;
     }
@@ -47,7 +46,7 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
 
             // This is where the model's code first notices the fault.
             row.IsFault = trace.Strikes.Exists(strike => strike.Sent.Message!.Request == call.Request.Request);
-            row.Add(row.IsFault ? FactKind.Fault : FactKind.Event, ending);
+            row.Add(row.IsFault || isTimeout ? FactKind.Fault : FactKind.Event, ending);
             return;
         }
 
@@ -71,7 +70,7 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
         };
         if (rows.Open is { Events: [.., var last] } sending && last == drop.Cause)
         {
-            sending.Add(FactKind.Fault, $"that message {fate}");
+            sending.Add(FactKind.Fault, $"{NounFor(message)} {fate}");
             return sending;
         }
 
@@ -92,9 +91,11 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
             var row = rows.Backward().FirstOrDefault(row => row.Events.Contains(sent.Id));
             row?.IsFault = true;
             if (fault.Kind is FaultKind.Delay)
-                row?.Add(FactKind.Fault, $"that message is delayed by {Code.Words(fault.Delay)}");
+                row?.Add(FactKind.Fault, $"{NounFor(sent.Message!)} is delayed by {Code.Words(fault.Delay)}");
         }
     }
+
+    private string NounFor(Message message) => IsResponse(message) ? "the response" : $"the message to {message.To}";
 
     private Flow? SenderOf(Message message) => _senders.GetValueOrDefault(message.Id).Flow;
 

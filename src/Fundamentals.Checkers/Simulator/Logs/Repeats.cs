@@ -22,12 +22,14 @@ internal static class Repeats
         for (var start = 0; start < rows.Count;)
         {
             var (length, turns) = FindRepeat(rows, keys, start);
+            var first = rows[start];
             kept.AddRange(rows.GetRange(start, length));
             start += length * turns;
             if (turns == 1)
                 continue;
-            var what = length == 1 ? "this happens" : $"these {length} rows happen";
-            kept[^1].Add(FactKind.Remark, $"{what} {turns} times, until {LogText.Time(rows[start - 1].At)}");
+            var last = rows[start - 1];
+            var what = first.Flow.Root == last.Flow.Root ? "a loop takes the same steps from here" : "it runs the same way";
+            first.Add(FactKind.Remark, $"{what} {turns} times, until {LogText.Time(last.At)}");
         }
 
         return kept;

@@ -52,7 +52,7 @@ public sealed class RunLog
         return LogText.Of(view.Title, view.Whole);
     }
 
-    internal LogView View(IReadOnlyList<(long Event, string Text)> marks) =>
+    internal LogView View(IReadOnlyList<LogMark> marks) =>
         new(_recorder.Rows.All, marks, endsAtHarm: _simulation.Trace.Invariants is { IsHarmed: true });
 
     private static RunLog Replay(FaultSearch search)

@@ -1,6 +1,6 @@
 namespace Fundamentals.Simulator;
 
-/// <summary>Writes how each await ends: what it gets, what ran in the meantime, or that a crash has abandoned it.</summary>
+/// <summary>Writes how each await ends: what it gets, what changed in the meantime, or that a crash has abandoned it.</summary>
 internal sealed class WaitRecorder(LogRows rows, CodeRecorder code)
 {
     private const int MaxRowsDuringWait = 2_000;
@@ -53,24 +53,21 @@ internal sealed class WaitRecorder(LogRows rows, CodeRecorder code)
     private static bool IsAwaiting(LogRow? row) =>
         row is { IsPassed: false, Line.Code: var text } && text.Contains("await ", StringComparison.Ordinal);
 
-    private static string? Describe(IGrouping<Flow, LogRow> other)
+    private static string Describe(IGrouping<Flow, LogRow> other)
     {
         var changes = other.SelectMany(row => row.Facts).Where(fact => fact.Kind is FactKind.Change)
-            .GroupBy(fact => fact.Variable, (_, same) => same.Last().Text).ToList();
-        if (changes.Count > 0)
-            return $"{other.Key.Label} ran, so {string.Join(" and ", changes)}";
-        return other.First().Request is { } request ? $"{other.Key.Node} also got {request}" : null;
+            .GroupBy(fact => fact.Variable, (_, same) => same.Last().Text);
+        return $"{(other.Key.Label is [_, ..] label ? label : "other code")} ran, so {string.Join(" and ", changes)}";
     }
 
     private void AddOtherFlows(LogRow resumed, int since)
     {
         var others = rows.Backward().Take(MaxRowsDuringWait).TakeWhile(row => row.Number > since)
-            .Where(row => row.Flow != resumed.Flow && row.Flow.Node == resumed.Flow.Node && row.Flow.Label != "")
-            .Reverse().GroupBy(row => row.Flow).Where(other => Describe(other) is not null)
-            .OrderByDescending(other => other.Any(row => row.Has(FactKind.Change))).ToList();
+            .Where(row => row.Flow != resumed.Flow && row.Flow.Node == resumed.Flow.Node && row.Has(FactKind.Change))
+            .Reverse().GroupBy(row => row.Flow).ToList();
         if (others.Count == 0)
             return;
-        var named = others.Take(MaxOtherFlows).OrderBy(other => other.First().Number).ToList();
+        var named = others.TakeLast(MaxOtherFlows).ToList();
         var rest = others.Count > named.Count ? "; others ran too" : "";
         resumed.Add(FactKind.Meanwhile, $"during this await, {string.Join("; ", named.Select(Describe))}{rest}");
         resumed.Related.AddRange(named.Select(other => other.First().Number));
