@@ -98,8 +98,11 @@ switch (args)
     case ["live", var chromium, .. var notebooks]:
         await LiveCosts.PrintAsync(chromium, notebooks);
         return;
-    case ["core-paths", var chromium, var release, .. var notebooks]:
-        await CorePathCosts.PrintAsync(chromium, release, notebooks);
+    case ["core-paths", var release, .. var chromium]:
+        await new CourseCosts(release, chromium.FirstOrDefault()).PrintCorePathsAsync();
+        return;
+    case ["release-repairs", var release, .. var chromium]:
+        await new CourseCosts(release, chromium.FirstOrDefault()).PrintRepairsAsync();
         return;
     case ["editor", var chromium, var notebook]:
         await EditorCosts.PrintAsync(chromium, notebook);

@@ -64,6 +64,46 @@ public sealed class RunLogInCellsTests(SessionWithTheCourse course) : IClassFixt
     }
 
     [Fact]
+    public async Task Record_ACrashAfterAJobHasReturned_EndsNoAwait() => Assert.DoesNotContain(
+        "the crash ends",
+        await LogOfJobAsync("await Task.WhenAny(app.Delay(1.Milliseconds), app.Delay(1.Minutes));"));
+
+    [Fact]
+    public async Task Record_PrintsInCatchAndFinally_AreOnTheirOwnLines()
+    {
+        var log = await LogOfJobAsync("""
+            try { int.Parse("x"); }
+            catch (FormatException) { Console.WriteLine("caught"); }
+            finally { Console.WriteLine("last"); }
+            """);
+
+        Assert.Matches("WriteLine.*prints “caught”", log);
+        Assert.Matches("WriteLine.*prints “last”", log);
+    }
+
+    [Fact]
+    public async Task Search_OfALongBusyRun_LeavesOutLinesButNotThoseAtTheEnd()
+    {
+        var result = ResultOf(await RunAsync("""
+            FaultSearch.Run(sim =>
+            {
+                var isLate = false;
+                var items = Enumerable.Range(0, 30).ToList();
+                sim.AddService("app", app => app.Every(1.Seconds, () =>
+                {
+                    foreach (var item in items)
+                        Math.Abs(item);
+                    isLate = sim.Now >= 1.Hours;
+                }));
+                sim.Never("it gets late", () => isLate);
+                sim.RunFor(2.Hours);
+            })
+            """));
+
+        Assert.Matches("(?s)leaves out its lines.*lines resume.*// isLate = true", result.Text);
+    }
+
+    [Fact]
     public async Task Record_AHugeLoop_SaysWhatItLeftOutAndGoesOn()
     {
         var log = await LogOfJobAsync("""

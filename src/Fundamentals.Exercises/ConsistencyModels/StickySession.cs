@@ -171,7 +171,10 @@ internal static class StickySession
         var healthy = new Story($"Ann sees {NewAddress}")
             .Then($"{Pinned} → {Primary}: OK", "The primary waits for this before it says “Saved”.")
             .Then($"{Pinned} → Ann: {NewAddress} *", "So Ann's own replica has her new address.");
-        return Lifelines.Of(sim, new() { Stories = sim.Violation is null ? [healthy] : [] });
+        var stale = new Story($"Ann sees {OldAddress}")
+            .Then($"{Primary} → Ann: {NewAddress} *", "Ann is told “Saved”.")
+            .Harm($"{Spare} → Ann: {OldAddress} *", $"Her reload goes to {Spare}, which is out of date.");
+        return Lifelines.Of(sim, new() { Stories = [healthy, stale] });
     }
 
     private static string ExplainSurvival(Simulation sim) =>

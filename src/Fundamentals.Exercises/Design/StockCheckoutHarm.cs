@@ -23,7 +23,14 @@ internal sealed class StockCheckoutHarm(Shoppers shoppers, StockCheckout.Books b
     {
         var card = books.Charges > 0 ? "was charged" : "wasn't charged";
         var copy = books.IsReserved ? "a copy is reserved" : "no copy is reserved";
-        return HarmOf($"Ann's order is {Status}, her card {card}, and {copy}.", MarkStatus(), MarkSideEffect());
+        var sentence = $"Ann's order is {Status}, her card {card}, and {copy}.";
+        var isOnlyReserved = books is { IsReserved: true, Charges: 0, Order: not OrderState.Paid };
+        var hasRelease = _trace.DeliveriesTo("Stock").Any(request => request.Message!.Body is "release");
+
+        // If a step is missing, there is none to mark.
+        return isOnlyReserved && !hasRelease
+            ? HarmOf($"{sentence} Stock never got “release”.")
+            : HarmOf(sentence, MarkStatus(), MarkSideEffect());
     }
 
     public Harm FindMissedSale() =>

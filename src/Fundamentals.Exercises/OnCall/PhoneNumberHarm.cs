@@ -19,8 +19,18 @@ internal static class PhoneNumberHarm
         var isSavedSent = sentSince.Exists(sent => sent.Mentions(saved));
         var oldCopy = isSavedSent || shown == "" ? default : sentSince.Find(sent => sent.Mentions(shown));
         var sentence = $"Ann saved “{saved}”, and a later load showed “{shown}”.";
-        if (oldCopy.Message is { To: var server })
-            return HarmOf(sentence, oldCopy.Mark($"api sends “{shown}” to {server}, after “{saved}” was saved."));
+        if (oldCopy.Exists())
+        {
+            var reads = trace.DeliveriesTo(load.Client.Name).Within(save.EventsAtLastResult, oldCopy.Id).ToList();
+            var source = trace.SendOf(reads.FindLast(response => response.Mentions(shown)));
+            var readFrom = reads.Where(response => response.Mentions(shown) || response.Mentions(saved))
+                .Select(response => response.Message!.From).Distinct().DefaultIfEmpty("no server");
+            return HarmOf(
+                sentence,
+                source.Mark($"{source.Node} responds with the old “{shown}”."),
+                oldCopy.Mark($"api copies “{shown}” after reading from {string.Join(", ", readFrom)}."));
+        }
+
         return HarmOf(
             sentence,
             trace.MarkResult(shoppers.Waits[^2], $"api finishes {shoppers.Waits[^2].What}"),

@@ -12,14 +12,10 @@ internal sealed class TopUpHarm(Shoppers shoppers, TopUps.Books books)
     private readonly List<Change<int>> _charged = shoppers.Changes.Of(() => books.ChargedEuros);
     private readonly List<Change<int>> _surplus = shoppers.Changes.Of(() => books.Balance - books.UnspentEuros);
 
-    public Harm FindOvercharge()
-    {
-        var euros = EurosOf(_charged.LastOrDefault());
-        var unspentBefore = books.UnspentEuros - euros;
-        return HarmOf(
-            $"The bank charged Ann another {euros} euros while {unspentBefore} euros of her money were still unspent.",
-            _charged.TakeLast(2).Select(MarkCharge));
-    }
+    public Harm FindOvercharge() => HarmOf(
+        $"The bank has charged Ann {string.Join(" + ", _charged.Select(EurosOf))} euros, "
+            + $"and her wallet on the primary holds {books.Balance}.",
+        _charged.TakeLast(2).Select(MarkCharge));
 
     public Harm FindImbalance()
     {

@@ -91,10 +91,12 @@ internal sealed class CheckoutTraffic
         if (retried is not null)
         {
             var requests = trace.SendsTo(retried).Where(sent => sent.Message!.Body is HttpCall call && IsForVisit(call));
+            var pages = Visits.Where(each => each.Situation == visit.Situation).ToList();
+            var repeats = pages.Count(each => (retried == "stock" ? each.Posts : each.Gets).Count > 1);
             return
             [
                 requests.FirstOrDefault().Mark($"The shop calls {retried}."),
-                requests.ElementAtOrDefault(1).Mark($"The shop calls {retried} again for the same page."),
+                requests.ElementAtOrDefault(1).Mark($"It calls again, as it does for {repeats} of {pages.Count} pages."),
             ];
         }
 

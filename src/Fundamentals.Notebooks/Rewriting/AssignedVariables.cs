@@ -4,13 +4,10 @@ using Microsoft.CodeAnalysis.CSharp.Syntax;
 namespace Fundamentals.Notebooks.Rewriting;
 
 /// <summary>Finds, from syntax alone, the variables that a statement is certain to assign or add to.</summary>
-internal sealed class AssignedVariables(SyntaxNode cell)
+internal static class AssignedVariables
 {
-    // Any other name may be a property, and reading that would run code.
-    private HashSet<string> Declared => field ??= FindDeclared();
-
     /// <summary>Lists those of a simple statement, or of the head of an <c>if</c>, a loop or a <c>catch</c>.</summary>
-    public IEnumerable<string> Of(SyntaxNode node)
+    public static IEnumerable<string> Of(SyntaxNode node)
     {
         var names = node switch
         {
@@ -28,14 +25,15 @@ internal sealed class AssignedVariables(SyntaxNode cell)
         return names.Where(name => name is not ("" or "_"));
     }
 
-    private IEnumerable<string> In(VariableDeclarationSyntax declaration) =>
+    private static IEnumerable<string> In(VariableDeclarationSyntax declaration) =>
         from variable in declaration.Variables
-        where variable.Initializer is not null
+        where variable.Initializer is { Value: not RefExpressionSyntax }
         from name in In(variable.Initializer!.Value).Prepend(variable.Identifier.Text)
         select name;
 
-    private IEnumerable<string> In(ExpressionSyntax expression) => expression switch
+    private static IEnumerable<string> In(ExpressionSyntax expression) => expression switch
     {
+        AssignmentExpressionSyntax { Right: RefExpressionSyntax } => [], // A reference may be null.
         AssignmentExpressionSyntax { OperatorToken.Text: "=" } chain => Targets(chain.Left).Concat(In(chain.Right)),
         AssignmentExpressionSyntax assignment => Targets(assignment.Left),
         PostfixUnaryExpressionSyntax { OperatorToken.Text: "++" or "--" } step => Targets(step.Operand),
@@ -48,9 +46,9 @@ internal sealed class AssignedVariables(SyntaxNode cell)
         _ => [],
     };
 
-    private IEnumerable<string> Targets(ExpressionSyntax target) => target switch
+    private static IEnumerable<string> Targets(ExpressionSyntax target) => target switch
     {
-        IdentifierNameSyntax { Identifier.Text: var name } when Declared.Contains(name) => [name],
+        IdentifierNameSyntax name when IsVariable(name) => [name.Identifier.Text],
         TupleExpressionSyntax tuple => tuple.Arguments.SelectMany(argument => Targets(argument.Expression)),
         DeclarationExpressionSyntax declaration => declaration.DescendantNodes()
             .OfType<SingleVariableDesignationSyntax>()
@@ -58,23 +56,20 @@ internal sealed class AssignedVariables(SyntaxNode cell)
         _ => [],
     };
 
-    private HashSet<string> FindDeclared()
-    {
-        HashSet<string> variables = [];
-        List<string> properties = [];
-        foreach (var node in cell.DescendantNodes())
-        {
-            if (node is VariableDeclaratorSyntax variable)
-                variables.Add(variable.Identifier.Text);
-            else if (node is SingleVariableDesignationSyntax designation)
-                variables.Add(designation.Identifier.Text);
-            else if (node is ParameterSyntax parameter)
-                variables.Add(parameter.Identifier.Text);
-            else if (node is PropertyDeclarationSyntax property)
-                properties.Add(property.Identifier.Text);
-        }
+    // Any other name may be a property, and reading that would run code.
+    private static bool IsVariable(IdentifierNameSyntax name) =>
+        name.Ancestors().Where(IsScope).SelectMany(DeclaredIn).Any(declared => declared.Text == name.Identifier.Text);
 
-        variables.ExceptWith(properties);
-        return variables;
-    }
+    private static IEnumerable<SyntaxToken> DeclaredIn(SyntaxNode scope) =>
+        scope.DescendantNodes(node => node == scope || !IsScope(node)).Select(node => node switch
+        {
+            VariableDeclaratorSyntax variable => variable.Identifier,
+            SingleVariableDesignationSyntax designation => designation.Identifier,
+            ParameterSyntax parameter => parameter.Identifier,
+            _ => default,
+        });
+
+    private static bool IsScope(SyntaxNode node) => node is BlockSyntax or AnonymousFunctionExpressionSyntax
+        or LocalFunctionStatementSyntax or CompilationUnitSyntax
+        or (MemberDeclarationSyntax and not (FieldDeclarationSyntax or GlobalStatementSyntax));
 }

@@ -13,16 +13,15 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
 {
     private const string Type = "global::Fundamentals.Notebooks.Session.LineProbe";
 
-    private readonly AssignedVariables _variables = new(root);
-
     // A pointer can't be a type argument, and syntax doesn't say which variables are pointers.
     private readonly bool _isUnsafe = root.DescendantTokens().Any(token => token.IsKind(SyntaxKind.UnsafeKeyword));
 
     /// <summary>Says whether a warning is only about the <c>else</c> that an <c>if</c> on a constant has gained.</summary>
     public static bool IsAboutProbe(Diagnostic warning) =>
         warning is { Id: "CS0162", Location: { SourceTree: { } tree } location }
-        && tree.GetRoot().FindNode(location.SourceSpan).FirstAncestorOrSelf<BlockSyntax>() is { Statements: [var only] }
-        && only.ToString().StartsWith(Type, StringComparison.Ordinal);
+        && tree.GetRoot().FindNode(location.SourceSpan).FirstAncestorOrSelf<BlockSyntax>()
+            is { Parent: ElseClauseSyntax, Statements: [var only] }
+        && only.ToString().Contains($"{Type}.Branch", StringComparison.Ordinal);
 
     /// <summary>Returns the probe for the body of a function that is one expression.</summary>
     public string Before(ExpressionSyntax body) => Line(body);
@@ -36,14 +35,18 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
         var isSlip = !isInList && statement is EmptyStatementSyntax or LocalDeclarationStatementSyntax;
         if (isSlip || !IsObserved(statement))
             return ("", "");
-        var before = OnEntering(statement) + (HasLine(statement) ? Line(statement) : "");
+        var before = Guard(OnEntering(statement) + (HasLine(statement) ? Line(statement) : ""));
         var after = statement switch
         {
-            IfStatementSyntax { Else: null } test => $"else{{{Branch(test, isTaken: false)}}}",
-            ExpressionStatementSyntax or LocalDeclarationStatementSyntax => Values(statement),
+            IfStatementSyntax { Else: null } test => $"else{{{Guard(Branch(test, isTaken: false))}}}",
+            ExpressionStatementSyntax or LocalDeclarationStatementSyntax => Guard(Values(statement)),
             _ => "",
         };
         return before == "" || isInList ? (before, after) : ("{" + before, after + "}");
+
+        // Cells aren't optimized, so skipping the calls pays in a loop. Elsewhere, it would only slow the compiler.
+        string Guard(string probes) =>
+            probes != "" && statement.Ancestors().Any(IsLoop) ? $"if({Type}.IsOn){{{probes}}}" : probes;
     }
 
     private static bool IsObserved(StatementSyntax statement)
@@ -62,7 +65,10 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
     private static bool IsFunction(SyntaxNode node) => node is BaseMethodDeclarationSyntax
         or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or AccessorDeclarationSyntax;
 
-    // Probes would more than double the time of a loop that only calculates.
+    private static bool IsLoop(SyntaxNode node) =>
+        node is ForStatementSyntax or WhileStatementSyntax or DoStatementSyntax or CommonForEachStatementSyntax;
+
+    // Probes would double the time of a loop that only calculates.
     private static bool IsTightLoop(SyntaxNode node) =>
         node is ForStatementSyntax or WhileStatementSyntax or DoStatementSyntax
         && !node.DescendantNodes().Any(inner => inner is InvocationExpressionSyntax or AwaitExpressionSyntax);
@@ -81,6 +87,7 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
         ElseClauseSyntax { Parent: IfStatementSyntax test } => Branch(test, isTaken: false),
         CommonForEachStatementSyntax or ForStatementSyntax => Values(body.Parent),
         CatchClauseSyntax clause => Line(clause) + Values(clause),
+        FinallyClauseSyntax clause => Line(clause),
         SwitchSectionSyntax section when section.Statements[0] == body => Line(section),
         _ => "",
     };
@@ -91,7 +98,7 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
         $"{Type}.Branch({Site(test, variable: "")},{(isTaken ? "true" : "false")});{Values(test)}";
 
     private string Values(SyntaxNode node) =>
-        _isUnsafe ? "" : string.Concat(_variables.Of(node).Select(name => $"{Type}.Value({Site(node, name)},{name});"));
+        _isUnsafe ? "" : string.Concat(AssignedVariables.Of(node).Select(name => $"{Type}.Value({Site(node, name)},{name});"));
 
     private int Site(SyntaxNode node, string? variable) => LineProbe.Register(source, node.Span, variable);
 }

@@ -8,14 +8,18 @@ namespace Fundamentals.Notebooks.Session;
 [EditorBrowsable(EditorBrowsableState.Never)]
 public static class LineProbe
 {
-    // Reading a thread's own field is slow, so the probes first check whether any thread is observed.
+#pragma warning disable CA2211, MA0069 // A property would cost a cell's loops a call.
+    /// <summary>Whether any thread is observed, which is quicker to find out than whether this one is.</summary>
+    public static volatile bool IsOn;
+#pragma warning restore CA2211, MA0069
+
     private static int ObservedThreads;
 
     /// <summary>Reports that a statement begins.</summary>
     /// <param name="site">The probe's number.</param>
     public static void Line(int site)
     {
-        if (ObservedThreads > 0)
+        if (IsOn)
             Observer.Notify(site, value: null);
     }
 
@@ -24,7 +28,7 @@ public static class LineProbe
     /// <param name="isTaken">Whether its condition was true.</param>
     public static void Branch(int site, bool isTaken)
     {
-        if (ObservedThreads > 0)
+        if (IsOn)
             Observer.Notify(site, isTaken);
     }
 
@@ -34,9 +38,13 @@ public static class LineProbe
     public static void Value<T>(int site, T value)
         where T : allows ref struct
     {
-        if (ObservedThreads > 0 && !typeof(T).IsByRefLike)
+        if (IsOn && !typeof(T).IsByRefLike)
             Observer.Notify(site, RuntimeHelpers.Box(ref Unsafe.As<T, byte>(ref value), typeof(T).TypeHandle));
     }
+
+    /// <summary>Reports a <c>dynamic</c> variable, which has no type to infer while it's null.</summary>
+    /// <inheritdoc cref="Value{T}"/>
+    public static void Value(int site, object? value) => Value<object?>(site, value);
 
     /// <summary>Returns the number of a new probe.</summary>
     internal static int Register(CellSource source, TextSpan statement, string? variable)
@@ -50,6 +58,15 @@ public static class LineProbe
 
     /// <summary>Observes the current thread until the result is disposed of, on that thread.</summary>
     internal static IDisposable Observe(Action<CellLine, string?, object?> onLine) => new Observer(onLine);
+
+    private static void CountThreads(int change)
+    {
+        lock (Site.All)
+        {
+            ObservedThreads += change;
+            IsOn = ObservedThreads > 0;
+        }
+    }
 
     private sealed class Site(CellSource source, TextSpan statement, string? variable)
     {
@@ -74,7 +91,7 @@ public static class LineProbe
         {
             _onLine = onLine;
             Current = this;
-            Interlocked.Increment(ref ObservedThreads);
+            CountThreads(+1);
         }
 
         public static void Notify(int number, object? value)
@@ -97,7 +114,7 @@ public static class LineProbe
             if (Current != this)
                 return;
             Current = _outer;
-            Interlocked.Decrement(ref ObservedThreads);
+            CountThreads(-1);
         }
     }
 }

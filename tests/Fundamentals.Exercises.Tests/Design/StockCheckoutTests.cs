@@ -22,8 +22,8 @@ public sealed class StockCheckoutTests() : RepairTests<Action<Service>>(Chapter1
 
     private protected override Dictionary<string, string[]> Harms => new()
     {
-        [StartingBug] = ["not in the ledger.* a copy is reserved", "Send Shop: .*reserved"],
-        ["releasing last"] = ["canceled.* a copy is reserved", "Send Shop: .*reserved", "Send Shop: .*canceled"],
+        [StartingBug] = ["not in the ledger.* a copy is reserved.*never got “release”"],
+        ["releasing last"] = ["canceled.* a copy is reserved.*never got “release”"],
         ["a new key each time"] = ["key “[0-9]+”, and again with “[0-9]+”", "Send Shop: .*key", "Send Shop: .*key"],
         ["asking after three timeouts"] =
             ["canceled, her card was charged", "Send Shop: .*when it arrives", "Send Shop: .*canceled"],

@@ -47,7 +47,7 @@ public sealed class PhoneNumbersTests() : RepairTests<Parts>(Chapter18.RepairPho
     private protected override Dictionary<string, string[]> Harms => new()
     {
         [StartingBug] =
-            ["saved “555-0199”.* showed “555-0100”", "Send api: api sends “555-0100”", "Deliver api: api loads"],
+            ["saved “555-0199”.* showed “555-0100”", "Send db 3: .*555-0100", "Send api: .*reading from db 3"],
         ["writing the move to one"] = ["showed “none”", "Deliver api: .*rebalancing", "Deliver api: .*db 5, db 4"],
         ["staying on the old ring"] = ["called db 3, db 1, db 2", "Send api"],
     };

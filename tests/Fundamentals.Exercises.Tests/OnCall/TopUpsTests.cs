@@ -42,8 +42,8 @@ public sealed class TopUpsTests() : RepairTests<Parts>(Chapter18.RepairTopUps, N
 
     private protected override Dictionary<string, string[]> Harms => new()
     {
-        [StartingBug] = ["another 20 euros .* 23 more", "Send billing: .*top-up 2”", "Send billing: .*top-up 3”"],
-        ["reading from the primary"] = ["another 20 euros", "Send billing: .*key “2”", "Send billing: .*key “3”"],
+        [StartingBug] = [@"20 \+ 20 euros.* 23", "Send billing: .*top-up 2”", "Send billing: .*top-up 3”"],
+        ["reading from the primary"] = [@"20 \+ 20 euros.* 3", "Send billing: .*key “2”", "Send billing: .*key “3”"],
         ["crediting first"] = ["23 euros, which is 20 too many", "Deliver primary"],
         ["one key for good"] = ["waiting for a top-up, with 3 euros", "Send billing: .*charges nothing"],
     };

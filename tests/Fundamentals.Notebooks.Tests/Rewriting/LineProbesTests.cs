@@ -29,14 +29,16 @@ public sealed class LineProbesTests : IDisposable
     [InlineData("""foreach (var c in "ab") { }""", """1 foreach (var c in "ab") | c=a | c=b""")]
     [InlineData("switch (No) { case false: break; }", "1 switch (No) | 1 case false: | 1 break;")]
     [InlineData("try { throw null; } catch { }", "1 throw null; | 1 catch")]
-    [InlineData("Span<int> s = [1]; ref var r = ref s[0];", "1 Span<int> s = [1]; | 1 ref var r = ref s[0]; | r=1")]
+    [InlineData("Span<int> s = [1]; ref var r = ref s[0];", "1 Span<int> s = [1]; | 1 ref var r = ref s[0];")]
     [InlineData("if (true) return;", "1 if (true) | =True | 1 return;")]
     [InlineData("for (var i = 0; i < 9; i++) i++;", "1 for (var i = 0; i < 9; i++)")]
+    [InlineData("dynamic d = null;", "1 dynamic d = null; | d=")]
+    [InlineData("""foreach (var c in "a") if (true) { }""", """1 foreach (var c in "a") | c=a | 1 if (true) | =True""")]
     [InlineData("Unreadable = 1;", "1 Unreadable = 1;")]
     [InlineData("unsafe { int* p = null; }", "1 unsafe | 1 int* p = null;")]
     public async Task ObserveLines_OfAFunction_ReportsWhatRanWithoutAWarning(string body, string expected)
     {
-        var members = "bool No => false; int Unreadable { get => throw null; set { } }";
+        var members = "bool No => false; int Unreadable { get => throw null; set { } } void G(int Unreadable) { }";
 
         var outputs = await _session.RunAsync($"{members} void F() {{ {body} }}{ObserveF}");
 

@@ -101,11 +101,14 @@ internal sealed class FailureFindings
         .Where(kind => kind.Any(_run.MayWrite))
         .Select(kind => kind.Last());
 
+    private bool IsRetriedElsewhere(Flight lost) => _traffic.Delivered.Any(flight =>
+        flight.Sent.At > lost.Sent.At && flight.Sender == lost.Sender && Quote(flight) == Quote(lost));
+
     private Finding? FindUndelivered()
     {
         var arrived = _traffic.Delivered.Select(flight => flight.Content).ToHashSet();
         var lost = _struck.FindLast(flight => !_traffic.IsResponse(flight) && !arrived.Contains(flight.Content));
-        if (lost is null || !_run.FailsAtEnd)
+        if (lost is null || !_run.FailsAtEnd || IsRetriedElsewhere(lost))
             return null;
         var node = lost.Message.To;
         var ending = _run.Holdings.At(node, _run.End) is { } held ? $", and ends with {Value(held.Text)}" : "";

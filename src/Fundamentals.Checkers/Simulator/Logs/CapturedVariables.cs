@@ -6,24 +6,25 @@ namespace Fundamentals.Simulator;
 /// Watches the variables that handlers and jobs capture, which are a service's memory. Comparing them after each
 /// statement finds the changes that no assignment shows, such as <c>keys.Add(key)</c>.
 /// </summary>
-internal sealed class CapturedVariables
+internal sealed class CapturedVariables(LineBudget budget)
 {
     private const int MaxVariables = 100;
     private const int MaxItems = 40;
+    private const BindingFlags Fields = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
     private readonly HashSet<object> _closures = new(ReferenceEqualityComparer.Instance);
     private readonly List<Variable> _variables = [];
 
-    /// <summary>Watches a function's target, if that is a closure, and the closures around it.</summary>
+    /// <summary>Watches a function's target, if that is a closure or a cell's class, and those around it.</summary>
     public void Watch(object? closure)
     {
         if (!IsClosure(closure) || _closures.Contains(closure!))
             return;
         _closures.Add(closure!);
-        foreach (var field in closure!.GetType().GetFields())
+        foreach (var field in closure!.GetType().GetFields(Fields))
         {
             var value = field.GetValue(closure);
-            if (field.Name.Contains('<'))
+            if (field.Name.Contains("<>", StringComparison.Ordinal))
                 Watch(value);
             else if (ValueText.IsData(value))
                 _variables.Add(new Variable(closure, field));
@@ -37,10 +38,14 @@ internal sealed class CapturedVariables
     public bool Holds(string name, string text) => _variables.Exists(each => each.Name == name && each.Text == text);
 
     /// <summary>Describes what has changed since the previous call.</summary>
-    public List<LogFact> TakeChanges() => [.. _variables.Select(variable => variable.TakeChange()).OfType<LogFact>()];
+    public List<LogFact> TakeChanges()
+    {
+        budget.Spend(_variables.Sum(variable => variable.Size));
+        return [.. _variables.Select(variable => variable.TakeChange()).OfType<LogFact>().Distinct()];
+    }
 
-    private static bool IsClosure(object? value) =>
-        value?.GetType().Name.StartsWith("<>c__DisplayClass", StringComparison.Ordinal) == true;
+    // Both are nested in the class that a cell becomes, whose own fields are the notebook's variables.
+    private static bool IsClosure(object? value) => value?.GetType() is { IsNested: true, Namespace: null };
 
     private sealed class Variable
     {
@@ -55,7 +60,9 @@ internal sealed class CapturedVariables
             Read();
         }
 
-        public string Name => _field.Name;
+        public string Name => field ??= ValueText.NameOf(_field);
+
+        public int Size => Text.Length + (_items?.Sum(item => item.Length) ?? 0);
 
         public string Text { get; private set; } = "";
 
@@ -70,6 +77,8 @@ internal sealed class CapturedVariables
 
         private static string? Compare(List<string> before, List<string> after)
         {
+            if (before.SequenceEqual(after))
+                return null;
             var lost = string.Join(", ", Subtract(before, after));
             var gained = string.Join(", ", Subtract(after, before));
             return (lost, gained) switch
@@ -95,7 +104,8 @@ internal sealed class CapturedVariables
             var value = _field.GetValue(_closure);
             var items = ValueText.IsCollection(value) ? ValueText.ItemsOf(value!, MaxItems + 1) : null;
             var isLarge = items?.Count > MaxItems;
-            _items = isLarge ? null : items?.ConvertAll(ValueText.Of);
+            var texts = items?.Select((item, index) => (value is Array ? $"{index}: " : "") + ValueText.Of(item));
+            _items = isLarge ? null : texts?.ToList();
             Text = isLarge ? $"more than {MaxItems} items" : ValueText.Of(value);
         }
     }

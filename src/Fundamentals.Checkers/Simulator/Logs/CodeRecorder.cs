@@ -3,15 +3,13 @@ using StackTrace = System.Diagnostics.StackTrace;
 namespace Fundamentals.Simulator;
 
 /// <summary>Writes the rows for statements, with their branches and values, and knows which code is running.</summary>
-internal sealed class CodeRecorder(Simulation sim, LogRows rows)
+internal sealed class CodeRecorder(Simulation sim, LogRows rows, LineBudget budget)
 {
-    private const int MaxRowsInStep = 500;
-
     // It follows the code across awaits, and returns to the caller's row when an async helper first waits.
     private readonly AsyncLocal<LogRow?> _current = new();
-    private readonly CapturedVariables _variables = new();
+    private readonly CapturedVariables _variables = new(budget);
     private bool _hasSeenCell;
-    private int _rowsInStep;
+    private bool _isSuspended;
 
     /// <summary>Gets or sets the latest row of the running code, or null between steps.</summary>
     public LogRow? Current
@@ -20,7 +18,7 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows)
         set => _current.Value = value;
     }
 
-    public bool IsStepFull => _rowsInStep > MaxRowsInStep;
+    private bool SkipsLines => _isSuspended || budget.IsStepFull;
 
     // A lambda of one expression has no statement to report, so its first row gets its line.
     public void OnCalling(Delegate code)
@@ -39,13 +37,13 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows)
         _hasSeenCell = true;
         if (Current is null && sim.CurrentService is { IsStartingUp: false } service)
             Current = rows.Add(new Flow(service.Name, "timer"));
-        if (Current is not { } previous || IsStepFull)
+        if (Current is not { } previous || SkipsLines)
             return;
         if (name is null)
             Begin(previous, line);
         else if (name is "")
             rows.Continue(previous.Flow, line).Add(FactKind.Branch, $"condition is {ValueText.Of(value)}");
-        else if (ValueText.IsData(value))
+        else if (ValueText.IsData(value) && value is not IEnumerable<Task>)
             Assign(previous.Flow, line, name, ValueText.Of(value));
     }
 
@@ -53,7 +51,10 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows)
     public LogRow Here(string node)
     {
         var flow = FlowOf(node);
-        return At(flow, _hasSeenCell && !IsStepFull ? FindRunningLine() : null);
+        if (!_hasSeenCell || SkipsLines || FindRunningLine() is not { } line)
+            return rows.Plain(flow);
+        budget.SpendLine();
+        return At(flow, CorrectForCatch(flow, line));
     }
 
     /// <summary>Returns the row for a line from a stack trace, which quotes less exactly than a statement's own row.</summary>
@@ -61,29 +62,38 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows)
     {
         if (line is not { Code: not "" })
             return rows.Plain(flow);
-        var begun = rows.Backward().TakeWhile(row => row.Step == rows.Step).Append(Current)
+        var begun = rows.InStep().Append(Current)
             .FirstOrDefault(row => row?.Flow == flow && row.Line?.Number == line.Number && row.Line.File == line.File);
         return begun is null ? rows.Add(flow, line) : rows.Continue(flow, begun.Line);
     }
 
     public Flow FlowOf(string node) => Current?.Flow is { } flow && flow.Node == node ? flow : new Flow(node, label: "");
 
-    /// <summary>Adds what has changed to the open row, whose code ran last.</summary>
+    /// <summary>Adds what has changed to the row whose code did it.</summary>
     public void NoteChanges()
     {
-        if (IsStepFull)
-            return;
-        var changes = _variables.TakeChanges();
-        rows.Open?.Facts.AddRange(changes.Distinct());
+        if (!SkipsLines)
+            Add(_variables.TakeChanges());
+    }
+
+    /// <summary>Notes that the running code has left the statement at which it waited, if it did wait.</summary>
+    public void PassAwait()
+    {
+        if (Current is { } row && row.Step != rows.Step)
+            row.IsPassed = true;
     }
 
     public void EndStep()
     {
-        if (IsStepFull)
-            rows.Add(rows.Open!.Flow).Add(FactKind.Remark, $"The log leaves out this step's lines after the first {MaxRowsInStep}");
-        _rowsInStep = 0;
+        if (budget.IsStepFull)
+            AddRemark($"The log leaves out this step's lines after the first {LineBudget.MaxLinesInStep}");
+        budget.EndStep();
         NoteChanges();
-        Current = null;
+        if (_isSuspended == budget.IsSpent)
+            return;
+        _isSuspended = budget.IsSpent;
+        _variables.TakeChanges(); // No line accounts for those since the suspension.
+        AddRemark(_isSuspended ? "This run is long, so the log leaves out its lines from here" : "The lines resume here");
     }
 
     // Below a task's continuation or the event loop, the stack has code that isn't the caller.
@@ -101,25 +111,54 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows)
         return null;
     }
 
+    // In a catch or finally block, a stack trace gives the line in the try block that led there.
+    private SourceLine CorrectForCatch(Flow flow, SourceLine reported)
+    {
+        var since = rows.InStep().Where(row => row.Flow == flow && row.HasCode).Select(row => row.Line!)
+            .Where(line => line.File == reported.File && line.Function == reported.Function)
+            .TakeWhile(line => line != reported).ToList();
+        var isLoopHead = reported.Words() is ["while" or "for" or "foreach" or "do", ..];
+        return !isLoopHead && since.Exists(line => line.Words() is ["catch" or "finally", ..]) ? since[0] : reported;
+    }
+
+    private void AddRemark(string text) => rows.Add(rows.Open?.Flow ?? new Flow("", "")).Add(FactKind.Remark, text);
+
+    private void Add(IEnumerable<LogFact> changes)
+    {
+        foreach (var change in changes)
+        {
+            var open = rows.Open ?? rows.Add(new Flow(node: "", label: ""));
+
+            // In stock[key] = Next(), the helper's line ran last, but its caller's makes the change.
+            var caller = rows.InStep().FirstOrDefault(row =>
+                row.Flow == open.Flow && row.HasCode && row.Line!.Function != open.Line?.Function);
+            var isCallers = open.Line is { Function: { } helper } line && !line.Words().Contains(change.Variable)
+                && caller?.Line!.Words() is { } words && words.Contains(change.Variable) && words.Contains(helper);
+            (isCallers ? rows.Continue(open.Flow, caller!.Line) : open).Facts.Add(change);
+        }
+    }
+
     private void Begin(LogRow previous, SourceLine line)
     {
         NoteChanges();
-        _rowsInStep++;
-        previous.IsPassed |= previous.Step != rows.Step;
+        budget.SpendLine();
+        PassAwait();
         Current = previous.Flow.LastLine = rows.Add(previous.Flow, line);
+        var entersHelper = previous.IsAwaiting && previous.Line!.Function != line.Function;
+        Current.Caller = entersHelper ? previous : previous.Caller;
     }
 
     private void Assign(Flow flow, SourceLine line, string name, string text)
     {
         var changes = _variables.TakeChanges();
         var own = changes.Find(change => change.Variable == name);
-        rows.Open?.Facts.AddRange(changes.Where(change => change != own));
+        Add(changes.Where(change => change != own));
 
         // A loop comes back to its head for each item.
         var row = rows.Continue(flow, line);
         if (row.Facts.Exists(fact => fact.Variable == name))
         {
-            _rowsInStep++;
+            budget.SpendLine();
             row = rows.Add(flow, line, isContinued: true);
         }
 

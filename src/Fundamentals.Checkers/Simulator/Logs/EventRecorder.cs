@@ -6,8 +6,10 @@ namespace Fundamentals.Simulator;
 internal sealed class EventRecorder : IRunObserver
 {
     private const int MaxPrintLength = 1_000;
+    private const int EventsNearEnd = 20;
 
     private readonly Simulation _sim;
+    private readonly LineBudget _budget = new();
     private readonly CodeRecorder _code;
     private readonly MessageRecorder _messages;
     private readonly WaitRecorder _waits;
@@ -19,12 +21,15 @@ internal sealed class EventRecorder : IRunObserver
     {
         _sim = sim;
         Rows = new LogRows(sim);
-        _code = new CodeRecorder(sim, Rows);
+        _code = new CodeRecorder(sim, Rows, _budget);
         _messages = new MessageRecorder(sim.Trace, Rows, _code);
         _waits = new WaitRecorder(Rows, _code);
     }
 
     public LogRows Rows { get; }
+
+    /// <summary>Gets or sets the ID of the run's last event if this is a replay, so that its end gets lines.</summary>
+    public long LastEvent { get; set; }
 
     private Trace Trace => _sim.Trace;
 
@@ -50,6 +55,10 @@ internal sealed class EventRecorder : IRunObserver
             _ => null,
         };
         row?.Events.Add(happened.Id);
+        if (row is { IsFault: true })
+            _budget.RenewForFault();
+        if (happened.Id == LastEvent - EventsNearEnd)
+            _budget.Renew();
     }
 
     public void OnStarted(string name, Job? job)
@@ -92,11 +101,19 @@ internal sealed class EventRecorder : IRunObserver
             _messages.EndCall(row, call, Trace.Current > 0 ? Trace.Events[(int)Trace.Current - 1] : null);
     }
 
+    public void OnReturned()
+    {
+        if (!IsOff)
+            _code.PassAwait();
+    }
+
     public void OnThrown(Exception error)
     {
         if (IsOff)
             return;
         CatchUp();
+        EndPrintedLine();
+        _code.PassAwait();
         var line = ThrownError.LineOf(error);
         var row = _code.At(_code.FlowOf(RunningNode), line);
         var type = error.GetType().Name;
@@ -113,6 +130,7 @@ internal sealed class EventRecorder : IRunObserver
         {
             EndPrintedLine();
             _messages.NoteStrikes();
+            _messages.EndStep();
             _code.EndStep();
             NoteStates();
         }
@@ -144,7 +162,8 @@ internal sealed class EventRecorder : IRunObserver
 
     private LogRow AddTimer(TraceEvent fired)
     {
-        var timer = ValueText.Of(fired.Detail);
+        var hasName = fired.Detail?.GetType().DeclaringType == typeof(Protocol);
+        var timer = ValueText.Of(hasName ? $"{fired.Detail}" : fired.Detail);
         _code.Current = Rows.Add(new Flow(fired.Node, "timer", series: (fired.Node, timer)));
         _code.Current.Add(FactKind.Event, $"{timer} fires");
         return _code.Current;
@@ -173,7 +192,8 @@ internal sealed class EventRecorder : IRunObserver
         var row = _code.Here(node);
         var text = ValueText.Shorten(note);
         var isForModel = Trace.IsService(node) && row.Flow.LastLine is not null; // such as Polly's retries
-        var repeatsTimeout = note == Client.TimesOut && row.Has(FactKind.Fault);
+        var repeatsTimeout = note == Client.TimesOut
+            && row.Facts.Exists(fact => fact.Text.EndsWith(note, StringComparison.Ordinal));
         if (row.HasCode || isForModel)
             row.Add(FactKind.Output, $"notes “{text}”");
         else if (!repeatsTimeout)
@@ -210,7 +230,7 @@ internal sealed class EventRecorder : IRunObserver
     // What a rule prints after every event belongs to no node.
     private void OnPrinted(string text)
     {
-        if (IsOff || _code.IsStepFull || _sim.Guard.UnderWay is null)
+        if (IsOff || _budget.IsStepFull || _sim.Guard.UnderWay is null)
             return;
         if (_printed.Length < MaxPrintLength)
             _printed.Append(text);

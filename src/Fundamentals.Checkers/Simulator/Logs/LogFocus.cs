@@ -42,14 +42,8 @@ internal sealed class LogFocus
     {
         if (!row.HasCode && !row.Has(FactKind.Output))
             return row.Has(FactKind.Change) ? RoutinePenalty : NoCodePenalty;
-        var isJump = !row.IsContinued && WordsOf(row).FirstOrDefault() is "return" or "catch" or "throw";
+        var isJump = !row.IsContinued && row.Line.Words().FirstOrDefault() is "return" or "catch" or "throw";
         return isJump || row.Facts.Exists(fact => fact.Kind is not FactKind.Event) ? 0 : RoutinePenalty;
-    }
-
-    private static string[] WordsOf(LogRow row)
-    {
-        var letters = (row.Line?.Code ?? "").Select(letter => char.IsLetterOrDigit(letter) || letter == '_' ? letter : ' ');
-        return string.Concat(letters).Split(' ', StringSplitOptions.RemoveEmptyEntries);
     }
 
     private List<int> Rank()
@@ -95,7 +89,7 @@ internal sealed class LogFocus
         Dictionary<(object Owner, string Name), int> writes = [];
         foreach (var (index, row) in _rows.Index())
         {
-            foreach (var name in WordsOf(row))
+            foreach (var name in row.Line.Words())
             {
                 if (writes.TryGetValue((row.Flow, name), out var write) || writes.TryGetValue((row.Flow.Node, name), out write))
                     _links[index].Add((write, SameVariable));

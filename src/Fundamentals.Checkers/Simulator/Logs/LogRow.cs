@@ -29,13 +29,24 @@ internal sealed class Flow
 /// <summary>A statement or event in a log, with what it did.</summary>
 internal sealed record LogRow(int Number, TimeSpan At, long Step, Flow Flow)
 {
+    private bool _isPassed;
+
     public SourceLine? Line { get; set; }
 
     /// <summary>Gets whether its statement began in an earlier row.</summary>
     public bool IsContinued { get; init; }
 
-    /// <summary>Gets or sets whether its code has gone on to another statement after waiting.</summary>
-    public bool IsPassed { get; set; }
+    /// <summary>Gets or sets whether its code, or the code that awaited it, has gone on after waiting.</summary>
+    public bool IsPassed
+    {
+        get => _isPassed || Caller is { _isPassed: true };
+        set => _isPassed = value;
+    }
+
+    /// <summary>Gets or sets the row that awaits this row's function, if that is known.</summary>
+    public LogRow? Caller { get; set; }
+
+    public bool IsAwaiting => !IsPassed && Line?.Code.Contains("await ", StringComparison.Ordinal) == true;
 
     /// <summary>Gets or sets whether a fault strikes here, instead of merely having another effect.</summary>
     public bool IsFault { get; set; }
@@ -58,6 +69,16 @@ internal sealed record LogRow(int Number, TimeSpan At, long Step, Flow Flow)
     public bool Has(FactKind kind) => Facts.Exists(fact => fact.Kind == kind);
 
     public void Add(FactKind kind, string text, string? variable = null) => Facts.Add(new(kind, text, variable));
+}
+
+internal static class SourceLines
+{
+    /// <summary>Lists the names and keywords in a line's code.</summary>
+    public static string[] Words(this SourceLine? line)
+    {
+        var letters = (line?.Code ?? "").Select(letter => char.IsLetterOrDigit(letter) || letter == '_' ? letter : ' ');
+        return string.Concat(letters).Split(' ', StringSplitOptions.RemoveEmptyEntries);
+    }
 }
 
 /// <summary>One thing that a row did.</summary>

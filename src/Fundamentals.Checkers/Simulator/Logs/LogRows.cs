@@ -33,6 +33,9 @@ internal sealed class LogRows(Simulation sim)
     public LogRow Continue(Flow flow, SourceLine? line) =>
         Open is { } open && open.Flow == flow && open.Line == line ? open : Add(flow, line, isContinued: true);
 
+    /// <summary>Lists the rows of this step, the latest first.</summary>
+    public IEnumerable<LogRow> InStep() => Backward().TakeWhile(row => row.Step == Step);
+
     /// <summary>Lists the rows, the latest first.</summary>
     public IEnumerable<LogRow> Backward()
     {

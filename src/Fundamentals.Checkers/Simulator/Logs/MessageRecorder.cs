@@ -7,6 +7,7 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
     private readonly Dictionary<long, Message> _requests = [];
     private readonly Dictionary<string, int> _handled = [];
     private int _strikes;
+    private (LogRow Row, CallWait Call)? _unanswered;
 
     public LogRow Send(Message message)
     {
@@ -43,16 +44,28 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
         {
             var isTimeout = step is { Kind: TraceKind.Timeout, Detail: null };
             var ending = $"the call to {callee} {(isTimeout ? "times out" : "is canceled")}";
-
-            // This is where the model's code first notices the fault.
-            row.IsFault = trace.Strikes.Exists(strike => strike.Sent.Message!.Request == call.Request.Request);
-            row.Add(row.IsFault || isTimeout ? FactKind.Fault : FactKind.Event, ending);
+            row.Add(FactKind.Event, ending);
+            _unanswered = isTimeout ? (row, call) : null;
             return;
         }
 
         var isNamedInCode = row.Line?.Code.Contains($"\"{callee}\"", StringComparison.Ordinal) == true;
         row.Add(FactKind.Event, $"gets {ValueText.Of(end.Message!.Body)}{(isNamedInCode ? "" : $" from {callee}")}");
         DescribeJourney(row, end);
+    }
+
+    /// <summary>Highlights this step's timeout if code has reacted to it, unlike that of a quorum's spare call.</summary>
+    public void EndStep()
+    {
+        if (_unanswered is not var (row, call))
+            return;
+        _unanswered = null;
+        var hasReaction = rows.Open?.Number > row.Number || row.Facts.Count(fact => fact.Kind is not FactKind.Meanwhile) > 1;
+        if (!hasReaction)
+            return;
+        var timeout = row.Facts.FindIndex(fact => fact.Kind is FactKind.Event);
+        row.Facts[timeout] = row.Facts[timeout] with { Kind = FactKind.Fault };
+        row.IsFault |= trace.Strikes.Exists(strike => strike.Sent.Message!.Request == call.Request.Request);
     }
 
     public LogRow Drop(TraceEvent drop)

@@ -10,40 +10,55 @@ internal static class Repeats
     /// <summary>Returns the rows without the later turns, and adds a remark to each first turn.</summary>
     public static List<LogRow> Collapse(List<LogRow> rows)
     {
-        // Each user and job is folded alone, with the requests that it causes, because others run between its turns.
-        var kept = rows.GroupBy(row => row.Flow.Series).SelectMany(series => CollapseSeries([.. series]));
+        // Each script and run of a job is folded alone, with the requests that it causes, because others run between.
+        var runs = rows.GroupBy(row => row.Flow.Root).Select(run => new Run(KeyOf(run), [.. run]));
+        var kept = runs.GroupBy(run => run.Rows[0].Flow.Series).SelectMany(series => CollapseRuns([.. series]));
         return [.. kept.OrderBy(row => row.Number)];
     }
 
-    private static List<LogRow> CollapseSeries(List<LogRow> rows)
+    private static List<LogRow> CollapseRuns(List<Run> runs)
     {
-        var keys = rows.ConvertAll(KeyOf);
         List<LogRow> kept = [];
-        for (var start = 0; start < rows.Count;)
+        for (var start = 0; start < runs.Count;)
         {
-            var (length, turns) = FindRepeat(rows, keys, start);
-            var first = rows[start];
-            kept.AddRange(rows.GetRange(start, length));
-            start += length * turns;
-            if (turns == 1)
-                continue;
-            var last = rows[start - 1];
-            var what = first.Flow.Root == last.Flow.Root ? "a loop takes the same steps from here" : "it runs the same way";
-            first.Add(FactKind.Remark, $"{what} {turns} times, until {LogText.Time(last.At)}");
+            var first = runs[start];
+            var turns = runs.Skip(start).TakeWhile(run => run.Key == first.Key).Count();
+            kept.AddRange(CollapseLoops(first.Rows));
+            start += turns >= MinTurns ? turns : 1;
+            if (turns >= MinTurns)
+                AddRemark(first.Rows[0], $"{turns} runs take the same steps", runs[start - 1].Rows[^1]);
         }
 
         return kept;
     }
 
-    private static (int Length, int Turns) FindRepeat(List<LogRow> rows, List<string> keys, int start)
+    private static List<LogRow> CollapseLoops(List<LogRow> rows)
     {
-        var root = rows[start].Flow.Root;
-        var beginsRun = start == 0 || rows[start - 1].Flow.Root != root;
-        for (var length = 1; length <= MaxTurnLength && start + (length * MinTurns) <= rows.Count; length++)
+        var keys = rows.ConvertAll(KeyOf);
+        List<LogRow> kept = [];
+        for (var start = 0; start < rows.Count;)
         {
-            var splitsRuns = !beginsRun && rows[start + length].Flow.Root != root;
-            if (splitsRuns)
-                break;
+            var (length, turns) = FindLoop(keys, start);
+            var first = rows.GetRange(start, length);
+            kept.AddRange(first);
+            start += length * turns;
+            if (turns == 1)
+                continue;
+
+            // The code after the loop goes on with the last turn's values.
+            var last = rows.GetRange(start - length, length);
+            if (!first.SelectMany(row => row.Facts).SequenceEqual(last.SelectMany(row => row.Facts)))
+                kept.AddRange(last);
+            AddRemark(first[0], $"a loop takes the same steps from here {turns} times", last[^1]);
+        }
+
+        return kept;
+    }
+
+    private static (int Length, int Turns) FindLoop(List<string> keys, int start)
+    {
+        for (var length = 1; length <= MaxTurnLength && start + (length * MinTurns) <= keys.Count; length++)
+        {
             var end = start + length;
             while (end < keys.Count && keys[end] == keys[end - length])
                 end++;
@@ -55,6 +70,11 @@ internal static class Repeats
         return (1, 1);
     }
 
+    private static void AddRemark(LogRow first, string remark, LogRow last) =>
+        first.Add(FactKind.Remark, last.At > first.At ? $"{remark}, until {LogText.Time(last.At)}" : remark);
+
+    private static string KeyOf(IEnumerable<LogRow> run) => string.Join('\n', run.Select(KeyOf));
+
     // A turn's own variables, such as its attempt's number or the time, don't make it new.
     private static string KeyOf(LogRow row)
     {
@@ -63,4 +83,6 @@ internal static class Repeats
         var facts = row.Facts.Where(fact => fact.Kind is not FactKind.Value).Select(fact => fact.Text);
         return $"{row.Flow.Node} {row.Line} {row.Line?.Code} {string.Join('\n', facts)}";
     }
+
+    private sealed record Run(string Key, List<LogRow> Rows);
 }

@@ -60,7 +60,8 @@ public sealed class RunLog
         var replay = search.Repeat(sim =>
         {
             sim.RecordState();
-            Record(sim);
+            var harmStep = search.Trace.Invariants is { IsHarmed: true } rules ? rules.Violation!.Step : null;
+            Record(sim)._recorder.LastEvent = harmStep ?? search.Trace.Events.Count;
         });
         var log = new RunLog(replay);
         if (!Outline(replay.Trace).SequenceEqual(Outline(search.Trace)))

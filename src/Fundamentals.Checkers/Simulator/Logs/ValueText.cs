@@ -61,7 +61,7 @@ internal static class ValueText
         string text => $"\"{Shorten(text)}\"",
         bool flag => flag ? "true" : "false",
         TimeSpan time => Code.ExactWords(time),
-        DateTimeOffset or DateTime => string.Create(CultureInfo.InvariantCulture, $"{value:HH:mm:ss.fff}"),
+        DateTimeOffset or DateTime => string.Create(CultureInfo.InvariantCulture, $"{value:MMM d HH:mm:ss.fff}"),
         _ when IsSimple(value) => string.Create(CultureInfo.InvariantCulture, $"{value}"),
         Exception => value.GetType().Name,
         Refusal => "an error",
@@ -93,7 +93,7 @@ internal static class ValueText
     }
 
     // The compiler names a property's field <Name>k__BackingField.
-    private static string NameOf(FieldInfo field) => field.Name.TrimStart('<').Split('>')[0];
+    public static string NameOf(FieldInfo field) => field.Name.TrimStart('<').Split('>')[0];
 
     private static bool IsPair(Type type) =>
         type.IsGenericType && type.GetGenericTypeDefinition() == typeof(KeyValuePair<,>);

@@ -10,7 +10,9 @@ internal sealed class WaitRecorder(LogRows rows, CodeRecorder code)
 
     public void Begin(Wait wait)
     {
-        var row = wait is CallWait call ? rows.Backward().First(row => row.Events.Contains(call.Sent)) : code.Here(wait.Caller.Name);
+        var row = wait is CallWait call
+            ? rows.Backward().First(row => row.Events.Contains(call.Sent))
+            : code.Here(wait.Caller.Name);
         _pending[wait] = new(row, code.Current ?? row);
     }
 
@@ -23,7 +25,7 @@ internal sealed class WaitRecorder(LogRows rows, CodeRecorder code)
             return null;
         var row = rows.Add(start.Row.Flow, start.Row.HasCode ? start.Row.Line : null, isContinued: true);
         code.Current = row;
-        if (row.HasCode && !start.Statement.IsPassed)
+        if (row.HasCode && start.FindAwait() is not null)
             AddOtherFlows(row, since: start.Row.Number);
         return row;
     }
@@ -36,7 +38,7 @@ internal sealed class WaitRecorder(LogRows rows, CodeRecorder code)
         foreach (var (wait, start) in ended)
         {
             _pending.Remove(wait);
-            var awaiting = new[] { start.Statement, start.Row.Flow.LastLine }.FirstOrDefault(IsAwaiting);
+            var awaiting = start.FindAwait();
             var place = awaiting ?? start.Row;
             if (start.Statement.IsPassed || reported.Contains(place.Number))
                 continue;
@@ -49,9 +51,6 @@ internal sealed class WaitRecorder(LogRows rows, CodeRecorder code)
                 : "the crash ends this await, so nothing after it runs");
         }
     }
-
-    private static bool IsAwaiting(LogRow? row) =>
-        row is { IsPassed: false, Line.Code: var text } && text.Contains("await ", StringComparison.Ordinal);
 
     private static string Describe(IGrouping<Flow, LogRow> other)
     {
@@ -75,5 +74,16 @@ internal sealed class WaitRecorder(LogRows rows, CodeRecorder code)
 
     /// <param name="Row">The row that began the wait, which may be a lambda inside the statement.</param>
     /// <param name="Statement">The statement that was running.</param>
-    private sealed record Start(LogRow Row, LogRow Statement);
+    private sealed record Start(LogRow Row, LogRow Statement)
+    {
+        /// <summary>Finds the line that awaits it, which is a later one if its task was kept in a variable.</summary>
+        public LogRow? FindAwait()
+        {
+            var isDiscarded = Statement.Line.Words() is ["_", ..];
+            if (Statement.IsPassed || isDiscarded)
+                return null;
+            LogRow?[] candidates = [Statement, Row, Row.Flow.LastLine, Statement.Caller];
+            return candidates.FirstOrDefault(row => row is { IsAwaiting: true });
+        }
+    }
 }

@@ -19,6 +19,9 @@ internal interface IRunObserver
     /// <summary>A wait has ended, and the code that awaits it runs next.</summary>
     void OnWaitEnded(Wait wait);
 
+    /// <summary>A handler or job has returned.</summary>
+    void OnReturned();
+
     /// <summary>The model hasn't caught an exception.</summary>
     void OnThrown(Exception error);
 

@@ -193,6 +193,8 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
 
     private void Succeed(Origin origin, object? result)
     {
+        if (origin is not { Request: null, Job: null })
+            simulation.Trace.Observer?.OnReturned();
         Respond(origin.Request, result);
         origin.Job?.OnEnded(error: null);
     }

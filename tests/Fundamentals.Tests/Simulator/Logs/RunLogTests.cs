@@ -89,7 +89,7 @@ public sealed class RunLogTests
             seconds: polls + 0.5);
 
         Assert.Equal(shown, log.AsSpan().Count("sends \"poll\""));
-        Assert.Equal(shown == 1, log.Contains($"{polls} times"));
+        Assert.Equal(shown == 1, log.Contains($"{polls} runs"));
     }
 
     [Fact]
