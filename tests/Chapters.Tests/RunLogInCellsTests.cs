@@ -82,6 +82,20 @@ public sealed class RunLogInCellsTests(SessionWithTheCourse course) : IClassFixt
     }
 
     [Fact]
+    public async Task Record_ACallInALoopsCondition_IsOnThatLineEachTime()
+    {
+        var log = await LogOfJobAsync("""
+            app.Map((int number) => number + 1);
+            int last = 0, next;
+            while ((next = await app.Call<int>("app", last)) < 2)
+                last = next;
+            Console.WriteLine(next);
+            """);
+
+        Assert.Matches("while .*sends 1 to app", log);
+    }
+
+    [Fact]
     public async Task Search_OfALongBusyRun_LeavesOutLinesButNotThoseAtTheEnd()
     {
         var result = ResultOf(await RunAsync("""

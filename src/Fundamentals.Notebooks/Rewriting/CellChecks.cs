@@ -57,16 +57,12 @@ internal sealed class CellChecks : CSharpSyntaxWalker
 
     public override void Visit(SyntaxNode? node)
     {
-        if (_probes is null || node is not StatementSyntax statement)
-        {
-            base.Visit(node);
+        if (node is null)
             return;
-        }
-
-        var (before, after) = _probes.Around(statement);
-        Insert(statement.SpanStart, before);
-        base.Visit(statement);
-        Insert(statement.Span.End, after);
+        var (before, after) = _probes?.Around(node) ?? ("", "");
+        Insert(node.SpanStart, before);
+        base.Visit(node);
+        Insert(node.Span.End, after);
     }
 
     public override void VisitWhileStatement(WhileStatementSyntax node) => Loop(node, node.Statement);

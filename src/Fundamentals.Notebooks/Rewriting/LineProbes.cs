@@ -7,7 +7,7 @@ namespace Fundamentals.Notebooks.Rewriting;
 
 /// <summary>Writes the calls of <see cref="LineProbe"/> for the statements of a cell's functions.</summary>
 /// <remarks>
-/// Probes go between statements and never around an expression, so they need no types and change no control flow.
+/// Probes go between statements instead of around their expressions, so they need no types and change no control flow.
 /// </remarks>
 internal sealed class LineProbes(SyntaxNode root, CellSource source)
 {
@@ -26,8 +26,30 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
     /// <summary>Returns the probe for the body of a function that is one expression.</summary>
     public string Before(ExpressionSyntax body) => Line(body);
 
-    /// <summary>Returns the text to insert on either side of a statement.</summary>
-    public (string Before, string After) Around(StatementSyntax statement)
+    /// <summary>Returns the text to insert on either side of a node.</summary>
+    public (string Before, string After) Around(SyntaxNode node) => node switch
+    {
+        StatementSyntax statement => AroundStatement(statement),
+        ExpressionSyntax { Parent: StatementSyntax loop } when node == AwaitedConditionOf(loop) && IsObserved(loop) =>
+            ($"({Type}.Turn({Site(loop is DoStatementSyntax ? node : loop, variable: null)})||true)&&(", ")"),
+        _ => ("", ""),
+    };
+
+    // Without a probe, its calls would seem to come from the body's last line. The probe's "||true" tells the
+    // compiler that the condition always runs, and so assigns its variables.
+    private static ExpressionSyntax? AwaitedConditionOf(StatementSyntax statement)
+    {
+        var condition = statement switch
+        {
+            WhileStatementSyntax loop => loop.Condition,
+            DoStatementSyntax loop => loop.Condition,
+            ForStatementSyntax loop => loop.Condition,
+            _ => null,
+        };
+        return condition?.DescendantNodesAndSelf().Any(node => node is AwaitExpressionSyntax) == true ? condition : null;
+    }
+
+    private (string Before, string After) AroundStatement(StatementSyntax statement)
     {
         var isInList = statement.Parent is BlockSyntax or SwitchSectionSyntax or LabeledStatementSyntax;
 
@@ -62,7 +84,7 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
         return false;
     }
 
-    private static bool IsFunction(SyntaxNode node) => node is BaseMethodDeclarationSyntax
+    public static bool IsFunction(SyntaxNode node) => node is BaseMethodDeclarationSyntax
         or AnonymousFunctionExpressionSyntax or LocalFunctionStatementSyntax or AccessorDeclarationSyntax;
 
     private static bool IsLoop(SyntaxNode node) =>
@@ -77,6 +99,7 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
     {
         BlockSyntax or TryStatementSyntax or DoStatementSyntax or LabeledStatementSyntax or EmptyStatementSyntax => false,
         LocalFunctionStatementSyntax or LocalDeclarationStatementSyntax { IsConst: true } => false,
+        _ when AwaitedConditionOf(statement) is not null => false,
         WhileStatementSyntax loop => !loop.Condition.IsKind(SyntaxKind.TrueLiteralExpression),
         _ => true,
     };

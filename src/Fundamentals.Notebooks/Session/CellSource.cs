@@ -1,4 +1,4 @@
-global using CellLine = (string Cell, string? Function, int Line, string Code);
+global using CellLine = (string Cell, string? Function, int Line, string Code, int Scope);
 
 using System.Text;
 using Fundamentals.Notebooks.Rewriting;
@@ -69,8 +69,10 @@ internal sealed class CellSource(Origin origin)
             end = token.Span.End;
         }
 
-        var function = Root.FindToken(span.Start).Parent!.AncestorsAndSelf().Select(NameOf).OfType<string>();
+        var around = Root.FindToken(span.Start).Parent!.AncestorsAndSelf().ToList();
+        var function = around.Select(NameOf).OfType<string>().FirstOrDefault();
+        var scope = around.Find(LineProbes.IsFunction)?.SpanStart ?? -1;
         var line = Root.SyntaxTree.GetText().Lines.IndexOf(span.Start) + 1;
-        return (origin.Part.Path, function.FirstOrDefault(), line, code.ToString().TrimEnd('{').Trim());
+        return (origin.Part.Path, function, line, code.ToString().TrimEnd('{').Trim(), scope);
     }
 }

@@ -23,6 +23,14 @@ public static class LineProbe
             Observer.Notify(site, value: null);
     }
 
+    /// <summary>Reports that a loop's condition begins. It returns true, so that it fits into that expression.</summary>
+    /// <param name="site">The probe's number.</param>
+    public static bool Turn(int site)
+    {
+        Line(site);
+        return true;
+    }
+
     /// <summary>Reports the result of an <c>if</c>.</summary>
     /// <param name="site">The probe's number.</param>
     /// <param name="isTaken">Whether its condition was true.</param>

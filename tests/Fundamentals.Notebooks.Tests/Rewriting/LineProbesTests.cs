@@ -9,7 +9,7 @@ public sealed class LineProbesTests : IDisposable
     private const string ObserveF = """
 
         var seen = new List<string>();
-        var observe = (Func<Action<(string, string, int Line, string Code), string, object>, IDisposable>)
+        var observe = (Func<Action<(string, string, int Line, string Code, int), string, object>, IDisposable>)
             AppContext.GetData("Notebook.ObserveLines");
         using (observe((at, name, value) => seen.Add(name is null ? $"{at.Line} {at.Code}" : $"{name}={value}")))
             F();

@@ -51,10 +51,12 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows, LineBudget budg
     public LogRow Here(string node)
     {
         var flow = FlowOf(node);
-        if (!_hasSeenCell || SkipsLines || FindRunningLine() is not { } line)
+        if (!_hasSeenCell || SkipsLines || FindRunningFunction() is not { } start)
             return rows.Plain(flow);
         budget.SpendLine();
-        return At(flow, CorrectForCatch(flow, line));
+        var latest = rows.InStep().Append(Current)
+            .FirstOrDefault(row => row is { HasCode: true } && row.Flow == flow && row.Line!.SharesFunction(start));
+        return latest is null ? At(flow, start) : rows.Continue(flow, latest.Line);
     }
 
     /// <summary>Returns the row for a line from a stack trace, which quotes less exactly than a statement's own row.</summary>
@@ -96,29 +98,21 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows, LineBudget budg
         AddRemark(_isSuspended ? "This run is long, so the log leaves out its lines from here" : "The lines resume here");
     }
 
-    // Below a task's continuation or the event loop, the stack has code that isn't the caller.
-    private static SourceLine? FindRunningLine()
+    // Returns the function's first line. A frame's own line is unknown in a browser, and wrong in a catch block.
+    private static SourceLine? FindRunningFunction()
     {
         foreach (var frame in new StackTrace().GetFrames())
         {
             var method = frame.GetMethod();
+
+            // Below a task's continuation or the event loop, the stack has code that isn't the caller.
             if (method?.DeclaringType == typeof(Task) || method?.DeclaringType == typeof(Simulation))
                 return null;
-            if (NotebookHost.FindLine(method, frame.GetILOffset()) is { } line)
+            if (NotebookHost.FindLine(method) is { } line)
                 return line;
         }
 
         return null;
-    }
-
-    // In a catch or finally block, a stack trace gives the line in the try block that led there.
-    private SourceLine CorrectForCatch(Flow flow, SourceLine reported)
-    {
-        var since = rows.InStep().Where(row => row.Flow == flow && row.HasCode).Select(row => row.Line!)
-            .Where(line => line.File == reported.File && line.Function == reported.Function)
-            .TakeWhile(line => line != reported).ToList();
-        var isLoopHead = reported.Words() is ["while" or "for" or "foreach" or "do", ..];
-        return !isLoopHead && since.Exists(line => line.Words() is ["catch" or "finally", ..]) ? since[0] : reported;
     }
 
     private void AddRemark(string text) => rows.Add(rows.Open?.Flow ?? new Flow("", "")).Add(FactKind.Remark, text);
@@ -144,7 +138,7 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows, LineBudget budg
         budget.SpendLine();
         PassAwait();
         Current = previous.Flow.LastLine = rows.Add(previous.Flow, line);
-        var entersHelper = previous.IsAwaiting && previous.Line!.Function != line.Function;
+        var entersHelper = previous.IsAwaiting && !line.SharesFunction(previous.Line!);
         Current.Caller = entersHelper ? previous : previous.Caller;
     }
 

@@ -103,7 +103,6 @@ internal sealed class LogView
             AddGap(index - next + _rows[next..(index + 1)].Sum(each => each.DroppedBefore));
             var isNewFlow = row.Flow != above?.Flow || index > next;
             var time = LogText.Time(row.At);
-            function = isNewFlow ? null : function;
             var isNewFunction = row.HasCode && row.Line!.Function != function;
             lines.Add(new ShownRow
             {

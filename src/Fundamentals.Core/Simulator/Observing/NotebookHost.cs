@@ -1,4 +1,4 @@
-using CellLine = (string Cell, string? Function, int Line, string Code);
+using CellLine = (string Cell, string? Function, int Line, string Code, int Scope);
 
 namespace Fundamentals.Simulator;
 
@@ -26,7 +26,7 @@ internal static class NotebookHost
     public static IDisposable? PrintDisplays() =>
         (AppContext.GetData("Notebook.PrintDisplays") as Func<IDisposable>)?.Invoke();
 
-    private static SourceLine Convert(CellLine line) => new(line.Cell, line.Function, line.Line, line.Code);
+    private static SourceLine Convert(CellLine line) => new(line.Cell, line.Function, line.Line, line.Code, line.Scope);
 }
 
 /// <summary>A line of the model's code.</summary>
@@ -34,7 +34,10 @@ internal static class NotebookHost
 /// <param name="Function">The named function around it, if it's known.</param>
 /// <param name="Number">The line's number in the cell or file, from 1.</param>
 /// <param name="Code">The statement, which is empty if it isn't known.</param>
-internal sealed record SourceLine(string File, string? Function, int Number, string Code)
+/// <param name="Scope">What identifies its innermost function or lambda within the cell.</param>
+internal sealed record SourceLine(string File, string? Function, int Number, string Code, int Scope = 0)
 {
+    public bool SharesFunction(SourceLine other) => File == other.File && Scope == other.Scope;
+
     public override string ToString() => $"{Function ?? File}, line {Number}";
 }
