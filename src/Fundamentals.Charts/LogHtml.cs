@@ -48,10 +48,10 @@ internal static class LogHtml
         var style = "display:flex;flex-wrap:wrap" + (line.Flow is null ? "" : $";{Rule}") + (isHarm ? $";{Red}" : "");
         var who = line.Flow is { } flow ? $"<b>{Encode(flow.Node)}</b> {flow.Label}" : "";
         var function = line.Function is { } name ? $""" <i style="{Dim};float:right">&ensp;in {Encode(name)}</i>""" : "";
-        var facts = line.Facts.Select(Fact);
+        var facts = string.Join(' ', line.Facts.Select(Fact));
         return $"""<div style="{style}"><span style="width:{timeWidth}ch">{line.Time} </span>"""
             + $"""<span style="width:{whoWidth}ch">{who} </span>"""
-            + $"""<div style="flex:1 1 300px;padding-left:28px">{Statement(line)}{string.Join(' ', facts)}{function}</div></div>""";
+            + $"""<div style="flex:1 1 300px;padding-left:28px">{Statement(line)}{facts}{function}</div></div>""";
     }
 
     private static string Statement(ShownRow line)

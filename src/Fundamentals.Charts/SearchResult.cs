@@ -14,7 +14,8 @@ internal static class SearchResult
         var verdict = $"""<div role="status"><p>{lines}</p></div>""";
         if (search.Failure is null)
             return verdict;
-        var test = $"<details><summary>Regression test</summary><pre>{WebUtility.HtmlEncode(search.ToTest())}</pre></details>";
+        var test = "<details><summary>Regression test</summary>"
+            + $"<pre>{WebUtility.HtmlEncode(search.ToTest())}</pre></details>";
         return verdict + LogHtml.Of(RunLog.Of(search).View(marks: [])) + DiagramHtml.Of(Draw(search)) + test;
     }
 

@@ -42,7 +42,7 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
     /// <summary>Gets the failing run of a challenge's stage, with its trace and storyboard, or null.</summary>
     public StageFailure? Failure { get; init; }
 
-    /// <summary>Gets the concrete damage in a repair's failing run, or null. It's shown instead of Expected and Got.</summary>
+    /// <summary>Gets a failed repair's concrete damage, or null. It's shown instead of Expected and Got.</summary>
     internal Harm? Harm { get; init; }
 
     /// <summary>Gets the log of a repair's failing run, or null.</summary>

@@ -193,14 +193,36 @@ public sealed class RunLogInCellsTests(SessionWithTheCourse course) : IClassFixt
         Assert.Equal(1, verdict.AsSpan().Count("order is charged twice"));
     }
 
+    [Fact]
+    public async Task Repair_ThatPasses_ShowsWhatTheRunWithoutFaultsPrinted()
+    {
+        var verdict = await CheckLedgerAsync("""
+            db.Map((string key) =>
+            {
+                Console.WriteLine($"got {key}");
+                if (!charges.Contains(key))
+                    charges.Add(key);
+            });
+            """);
+
+        Assert.Matches("(?s)Solved.*printed: +got order 7\n", verdict);
+    }
+
     private static MimeBundle ResultOf(List<CellOutput> outputs) => outputs.OfType<ResultOutput>().Single().Data;
 
-    private async Task<string> CheckLedgerAsync(string body) => ResultOf(await RunAsync($$"""
-        void Ledger(Service db, List<string> charges) {
-        {{body}}
-        }
-        Chapter01.RepairPayments.Check(() => ((shop, key) => shop.Call("ledger", key), _ => { }, Ledger))
-        """)).Text!;
+    private async Task<string> CheckLedgerAsync(string body)
+    {
+        using var progress = new TemporaryFolder();
+        var outputs = await RunAsync($$"""
+            void Ledger(Service db, List<string> charges) {
+            {{body}}
+            }
+            Chapter01.RepairPayments.Check(
+                () => ((shop, key) => shop.Call("ledger", key), _ => { }, Ledger),
+                new() { Progress = ProgressFile.In(@"{{progress.Path}}") })
+            """);
+        return ResultOf(outputs).Text!;
+    }
 
     private async Task<string> LogOfJobAsync(string body) => ResultOf(await RunAsync($$"""
         var sim = new Simulation(seed: 1);

@@ -27,7 +27,8 @@ internal sealed class CourseCosts(string release, string? chromium)
         let above = check.Prerequisites.Select(cell => cell.Replace("../setup.csx", "setup.csx", StringComparison.Ordinal))
         select new Workload(check.Name, [.. above], [check.Code], check.RequireSolved));
 
-    private static async Task<(double Released, double Current)> TimeAsync(CellTimer released, CellTimer current, Workload work)
+    private static async Task<(double Released, double Current)> TimeAsync(
+        CellTimer released, CellTimer current, Workload work)
     {
         foreach (var cell in work.Untimed)
             await Task.WhenAll(released(cell), current(cell));

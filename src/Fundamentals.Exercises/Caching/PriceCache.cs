@@ -84,7 +84,7 @@ internal static class PriceCache
         if (sim.Violation is not { } harm)
             return null;
         var verdict = $"Invariant broken: {harm}.";
-        var replay = new LoggedRun(record => RunSlowQuery(design, record).FindHarm());
+        var replay = new LoggedRun(watch, record => RunSlowQuery(design, record).FindHarm());
         return new()
         {
             Shortfall = new(verdict, "a slow query on Maya's own server", Promise, shoppers.Outcome()),

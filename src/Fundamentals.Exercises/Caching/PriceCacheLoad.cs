@@ -23,7 +23,8 @@ internal static class PriceCacheLoad
             return new()
             {
                 Shortfall = new($"Invariant broken: {violation}.", tried, "current prices", got),
-                Replay = new(record => WaitEvidence.BlameLastResult(Run(design, record).Shoppers, $"In a long run, {got}.")),
+                Replay = new(watch, record =>
+                    WaitEvidence.BlameLastResult(Run(design, record).Shoppers, $"In a long run, {got}.")),
             };
         }
 

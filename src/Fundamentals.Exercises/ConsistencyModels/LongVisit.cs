@@ -76,7 +76,8 @@ internal sealed class LongVisit
                 var visit = new LongVisit(design, lagging, script.Run).Run(watch);
                 if (visit._sim.Violation is null)
                     continue;
-                var replay = new LoggedRun(record => new LongVisit(design, lagging, script.Run).Run(record).FindHarm());
+                var replay = new LoggedRun(watch, record =>
+                    new LongVisit(design, lagging, script.Run).Run(record).FindHarm());
                 return visit.Report(script.Text, replay);
             }
         }

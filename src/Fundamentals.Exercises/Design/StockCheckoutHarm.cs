@@ -48,7 +48,9 @@ internal sealed class StockCheckoutHarm(Shoppers shoppers, StockCheckout.Books b
         }
 
         var doesCopyMatch = books.IsReserved == isPaid;
-        return doesCopyMatch ? null : MarkRequest(_copy.LastOrDefault(), $"leaves the copy {books.Copy} for the rest of the run");
+        return doesCopyMatch
+            ? null
+            : MarkRequest(_copy.LastOrDefault(), $"leaves the copy {books.Copy} for the rest of the run");
     }
 
     private HarmMark? MarkStatus() => MarkRequest(_order.LastOrDefault(), $"saves the order as {Status}");

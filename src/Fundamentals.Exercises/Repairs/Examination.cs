@@ -29,6 +29,9 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     /// <summary>Gets a number that changes with every event.</summary>
     public long Progress => (_runs << 32) + (_current?.EventCount ?? 0);
 
+    /// <summary>Gets what the latest run has printed, or null.</summary>
+    public string? Printed => _printed.Summarize();
+
     public CheckResult Judge(TDesign design)
     {
         var variables = new SharedVariables(design);
@@ -81,7 +84,8 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
             var search = FaultSearch.Run(sim => { _ = Play(design, new(sim)); }, seeds: exercise.Seeds);
             return search.Failure is null ? null : Explain(search.Seed, search.Schedule);
         }
-        catch (SimulationException slip) when (firstError is not null && slip.InnerException is not null)
+        catch (SimulationException slip)
+            when (firstError is not null && slip.InnerException is not (null or NotImplementedException))
         {
             // The search rejects code that throws without a fault, even if no rule breaks.
             return Explain(seed: 1, FaultSchedule.Empty);
@@ -130,7 +134,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
             Got = shortfall.Got,
             Diagram = measurement.Diagram,
             Chart = measurement.Chart,
-            Printed = _printed.Summarize(),
+            Printed = Printed,
         };
         return measurement.Replay?.Explain(result, isCalm: false) ?? result;
     }
@@ -139,7 +143,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     private CheckResult ExplainThrow(TDesign design, long failedRun)
     {
         var runs = 0;
-        var logged = new LoggedRun(record =>
+        var logged = new LoggedRun(Watch, record =>
         {
             exercise.Measure!(design, sim =>
             {
@@ -174,7 +178,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     {
         var run = Prepare(seed, faults);
         var sim = run.Simulation;
-        var logged = new LoggedRun(record =>
+        var logged = new LoggedRun(Watch, record =>
         {
             record(sim);
             Play(design, run);
@@ -220,7 +224,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     private void Watch(Simulation sim)
     {
         if (_runs is > 0 and <= OpeningRuns)
-            _firstPrints ??= _printed.Summarize();
+            _firstPrints ??= Printed;
         _printed = new PrintedText();
         _current = sim;
         _runs++;

@@ -11,15 +11,16 @@ internal sealed class LoggedRun
     private Simulation _sim = null!;
     private RunLog _log = null!;
 
+    /// <param name="watch">Tells the check about the simulation, so that a long replay doesn't count as stuck code.</param>
     /// <param name="replay">
     /// Passes a new simulation to its argument, runs it, and returns the damage if that is known.
     /// </param>
-    public LoggedRun(Func<Action<Simulation>, Harm?> replay)
+    public LoggedRun(Action<Simulation> watch, Func<Action<Simulation>, Harm?> replay)
     {
         try
         {
             using (ConsoleTap.Divert(text => _printed.Add(text)))
-                Harm = replay(Record);
+                Harm = replay(watch + Record);
             Error = _sim.Trace.FirstError is { } thrown ? $"{thrown}{DescribeResponseTo(thrown)}" : null;
         }
         catch (SimulationException error) when (IsFromDesign(error))
@@ -42,7 +43,7 @@ internal sealed class LoggedRun
         error is { IsMistake: false } and not (LeftSimulationException or DeadlockException)
         && error.InnerException is not (null or SimulationException or NotSolvedException or NotImplementedException);
 
-    /// <summary>Adds what this run shows to a verdict. Without a fault, an exception is the likelier news, so it leads.</summary>
+    /// <summary>Adds what this run shows to a verdict. Without a fault, an exception comes first.</summary>
     public CheckResult Explain(CheckResult verdict, bool isCalm)
     {
         string?[] sentences = isCalm ? [Error, Harm?.Sentence, verdict.Message] : [Harm?.Sentence, verdict.Message, Error];

@@ -57,7 +57,7 @@ internal static class CheckoutPage
         foreach (var situation in CheckoutSituation.All)
         {
             var visits = repaired.Play(situation);
-            if (CheckoutVerdict.FindShortfall(design, situation, visits, repaired.Visits) is { } shortfall)
+            if (CheckoutVerdict.FindShortfall(situation, visits, repaired) is { } shortfall)
                 return shortfall;
             costs.Add([situation.Name, Summarize(visits), Summarize(original.Play(situation.ShortenForOriginal()))]);
         }

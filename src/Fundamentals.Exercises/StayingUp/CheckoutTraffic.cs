@@ -18,11 +18,13 @@ internal sealed class CheckoutTraffic
 
     private readonly Simulation _sim;
     private readonly Dictionary<string, CheckoutVisit> _visits = [];
+    private readonly Action<Service> _design;
     private readonly Action<Simulation> _watch;
 
     public CheckoutTraffic(Action<Service> design, Action<Simulation> watch, bool isTraced = false)
     {
         _sim = new(seed: 1, new() { Trace = isTraced, Link = new() { Latency = OneWay } });
+        _design = design;
         _watch = watch;
         _sim.AddService("shop", design);
         _sim.AddService("stock", app => app.MapPost("/reservations/{customer}", request => Reserve(app, request)));
@@ -32,12 +34,11 @@ internal sealed class CheckoutTraffic
     public IEnumerable<CheckoutVisit> Visits => _visits.Values;
 
     /// <summary>Plays the situations again with a log, up to a visit's.</summary>
-    /// <param name="design">The page.</param>
     /// <param name="visit">The visit to mark.</param>
     /// <param name="retried">The dependency whose second request is the damage, or null if the response is.</param>
-    public static LoggedRun Replay(Action<Service> design, CheckoutVisit visit, string? retried) => new(record =>
+    public LoggedRun Replay(CheckoutVisit visit, string? retried) => new(_watch, record =>
     {
-        var traffic = new CheckoutTraffic(design, static _ => { }, isTraced: true);
+        var traffic = new CheckoutTraffic(_design, _watch, isTraced: true);
         record(traffic._sim);
         foreach (var situation in CheckoutSituation.All.TakeWhile(earlier => earlier != visit.Situation))
             traffic.Play(situation);

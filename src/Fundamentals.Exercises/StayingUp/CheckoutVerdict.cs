@@ -1,7 +1,6 @@
 using Fundamentals.Charts;
 using Fundamentals.Exercises.Repairs;
 using Fundamentals.Simulator;
-using Service = Fundamentals.Simulator.Service;
 
 namespace Fundamentals.Exercises.StayingUp;
 
@@ -14,13 +13,12 @@ internal static class CheckoutVerdict
     private static readonly TimeSpan TimeDrawn = 450.Milliseconds;
 
     public static Measurement? FindShortfall(
-        Action<Service> design, CheckoutSituation situation, List<CheckoutVisit> visits,
-        IEnumerable<CheckoutVisit> everyone)
+        CheckoutSituation situation, List<CheckoutVisit> visits, CheckoutTraffic traffic)
     {
         foreach (var visit in visits)
         {
-            if (FindMiss(visit, everyone) is { } miss)
-                return Report(design, miss, visit);
+            if (FindMiss(visit, traffic.Visits) is { } miss)
+                return Report(traffic, miss, visit);
         }
 
         var gets = visits.Sum(visit => visit.Gets.Count);
@@ -31,7 +29,7 @@ internal static class CheckoutVerdict
             $"at most {MaxGetsForCrowd} requests for {CheckoutSituation.Crowd} customers",
             $"{gets} requests for {situation.Customers} customers",
             Retried: "delivery");
-        return Report(design, overload, visits.Last(visit => visit.Gets.Count > 1));
+        return Report(traffic, overload, visits.Last(visit => visit.Gets.Count > 1));
     }
 
     private static Miss? FindMiss(CheckoutVisit visit, IEnumerable<CheckoutVisit> everyone)
@@ -57,11 +55,11 @@ internal static class CheckoutVerdict
         Miss Lacks(string harm, string text) => new(harm, $"a page with “{text}”", visit.Response);
     }
 
-    private static Measurement Report(Action<Service> design, Miss miss, CheckoutVisit visit) => new()
+    private static Measurement Report(CheckoutTraffic traffic, Miss miss, CheckoutVisit visit) => new()
     {
         Shortfall = new($"{miss.Harm}.", visit.Situation.Name, miss.Expected, miss.Got),
         Diagram = Draw(miss.Harm, visit),
-        Replay = CheckoutTraffic.Replay(design, visit, miss.Retried),
+        Replay = traffic.Replay(visit, miss.Retried),
     };
 
     private static Diagram Draw(string title, CheckoutVisit visit)

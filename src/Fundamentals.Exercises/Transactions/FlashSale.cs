@@ -88,7 +88,8 @@ internal static class FlashSale
         return new()
         {
             Shortfall = new($"Invariant broken: {harm}.", tried, Promise, summary),
-            Replay = new(record => WaitEvidence.BlameLastResult(PlayRush(server, record).Shoppers, $"In the rush, {summary}.")),
+            Replay = new(watch, record =>
+                WaitEvidence.BlameLastResult(PlayRush(server, record).Shoppers, $"In the rush, {summary}.")),
         };
     }
 

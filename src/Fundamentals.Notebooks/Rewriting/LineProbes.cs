@@ -120,8 +120,9 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
     private string Branch(IfStatementSyntax test, bool isTaken) =>
         $"{Type}.Branch({Site(test, variable: "")},{(isTaken ? "true" : "false")});{Values(test)}";
 
-    private string Values(SyntaxNode node) =>
-        _isUnsafe ? "" : string.Concat(AssignedVariables.Of(node).Select(name => $"{Type}.Value({Site(node, name)},{name});"));
+    private string Values(SyntaxNode node) => _isUnsafe
+        ? ""
+        : string.Concat(AssignedVariables.Of(node).Select(name => $"{Type}.Value({Site(node, name)},{name});"));
 
     private int Site(SyntaxNode node, string? variable) => LineProbe.Register(source, node.Span, variable);
 }

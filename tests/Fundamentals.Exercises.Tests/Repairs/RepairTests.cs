@@ -74,6 +74,8 @@ public abstract class RepairTests<TDesign>(Exercise<Func<TDesign>> exercise, str
     private CheckResult CheckWithHarm(string name, TDesign design)
     {
         var (result, trace) = FailedRepair.Of((RepairIt<TDesign>)exercise, design);
+        Assert.Contains("What happened:", $"{result}");
+        Assert.All(result.Harm?.Marks ?? [], mark => Assert.Contains(mark.Text, $"{result with { Diagram = null }}"));
         if (trace is null)
             Assert.DoesNotContain(name, Harms);
         else

@@ -48,7 +48,7 @@ internal sealed class FailureFindings
     private List<Finding> FindHarms()
     {
         if (_run.Harm is { Marks: [_, ..] marks })
-            return [.. marks.Select(mark => new Finding(_run.EventOf(mark.EventId), mark.Text) { IsHarm = mark == marks[^1] })];
+            return [.. marks.Select(mark => FindingOf(mark, isHarm: mark == marks[^1]))];
         return _run.BreakingStep is { } step ? [new(step, $"{_run.Doing(step)}.") { IsHarm = true }] : [];
     }
 
@@ -57,6 +57,8 @@ internal sealed class FailureFindings
         marked.Kind is TraceKind.Send && _traffic.FlightOf(marked) is { } flight && _traffic.HasArrived(flight)
             ? flight.Arrival
             : marked;
+
+    private Finding FindingOf(HarmMark mark, bool isHarm) => new(_run.EventOf(mark.EventId), mark.Text) { IsHarm = isHarm };
 
     // The most telling come first.
     private List<Finding?> LinksTo(TraceEvent harm)

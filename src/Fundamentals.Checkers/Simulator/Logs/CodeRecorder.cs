@@ -59,7 +59,7 @@ internal sealed class CodeRecorder(Simulation sim, LogRows rows, LineBudget budg
         return latest is null ? At(flow, start) : rows.Continue(flow, latest.Line);
     }
 
-    /// <summary>Returns the row for a line from a stack trace, which quotes less exactly than a statement's own row.</summary>
+    /// <summary>Returns the row for a line from a stack trace, or for the statement that contains it.</summary>
     public LogRow At(Flow flow, SourceLine? line)
     {
         if (line is not { Code: not "" })

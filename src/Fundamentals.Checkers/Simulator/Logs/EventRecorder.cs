@@ -7,6 +7,7 @@ internal sealed class EventRecorder : IRunObserver
 {
     private const int MaxPrintLength = 1_000;
     private const int EventsNearEnd = 20;
+    private const int MaxEvents = 200_000;
 
     private readonly Simulation _sim;
     private readonly LineBudget _budget = new();
@@ -31,9 +32,13 @@ internal sealed class EventRecorder : IRunObserver
     /// <summary>Gets or sets the ID of the run's last event if this is a replay, so that its end gets lines.</summary>
     public long LastEvent { get; set; }
 
+    public bool IsCutShort { get; private set; }
+
     private Trace Trace => _sim.Trace;
 
-    private bool IsOff => Trace.Invariants is { IsHarmed: true } || _sim.Guard.Loop is { IsRunning: true, IsCurrent: false };
+    private bool IsOff => Trace.Invariants is { IsHarmed: true }
+        || _sim.EventCount > MaxEvents
+        || _sim.Guard.Loop is { IsRunning: true, IsCurrent: false };
 
     private string RunningNode => _code.Current?.Flow.Node ?? _sim.CurrentService?.Name ?? "";
 
@@ -133,6 +138,13 @@ internal sealed class EventRecorder : IRunObserver
             _messages.EndStep();
             _code.EndStep();
             NoteStates();
+        }
+
+        var isLastRecorded = !IsOff && _sim.EventCount == MaxEvents && !IsCutShort;
+        if (isLastRecorded)
+        {
+            IsCutShort = true;
+            Rows.Add(new Flow(node: "", label: "")).Add(FactKind.Remark, "The run goes on, but is too long to log");
         }
 
         _code.Current = null;

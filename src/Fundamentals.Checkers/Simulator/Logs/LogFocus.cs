@@ -91,7 +91,8 @@ internal sealed class LogFocus
         {
             foreach (var name in row.Line.Words())
             {
-                if (writes.TryGetValue((row.Flow, name), out var write) || writes.TryGetValue((row.Flow.Node, name), out write))
+                if (writes.TryGetValue((row.Flow, name), out var write)
+                    || writes.TryGetValue((row.Flow.Node, name), out write))
                     _links[index].Add((write, SameVariable));
             }
 

@@ -48,7 +48,8 @@ internal sealed class LogRows(Simulation sim)
         var half = MaxRows / 2;
         var landmarks = All.Where(row => row.IsFault || row.Has(FactKind.Exception)).Prepend(All[0])
             .Take(MaxEarlyRows / (2 * RowsAroundFault)).ToList();
-        var early = All[..half].FindAll(row => landmarks.Exists(each => Math.Abs(each.Number - row.Number) < RowsAroundFault));
+        var early = All[..half].FindAll(row =>
+            landmarks.Exists(each => Math.Abs(each.Number - row.Number) < RowsAroundFault));
         All = [.. early, .. All[half..]];
         for (var i = 1; i < All.Count; i++)
             All[i].DroppedBefore = All[i].Number - All[i - 1].Number - 1;

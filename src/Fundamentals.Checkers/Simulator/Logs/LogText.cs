@@ -19,7 +19,8 @@ internal static class LogText
         var whoWidth = lines.Max(line => Who(line).Length);
         var numberWidth = lines.Max(line => line.Number.Length);
         var rows = lines.Select(line =>
-            $"  {line.Time.PadLeft(timeWidth)}  {Who(line).PadRight(whoWidth)} {line.Number.PadLeft(numberWidth)} {What(line)}");
+            $"  {line.Time.PadLeft(timeWidth)}  {Who(line).PadRight(whoWidth)} "
+            + $"{line.Number.PadLeft(numberWidth)} {What(line)}");
         return string.Join('\n', rows.Prepend($"{title}:"));
     }
 

@@ -16,7 +16,8 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
         var body = ValueText.Of(message.Body);
         var isFromHandler = IsResponse(message) && trace.IsService(message.From);
         var row = isFromHandler ? RowForResponse(code.FlowOf(message.From)) : code.Here(message.From);
-        row.Add(FactKind.Event, IsResponse(message) ? $"responds to {message.To} with {body}" : $"sends {body} to {message.To}");
+        var action = IsResponse(message) ? $"responds to {message.To} with {body}" : $"sends {body} to {message.To}";
+        row.Add(FactKind.Event, action);
         _senders[message.Id] = (row.Number, row.Flow);
         return row;
     }

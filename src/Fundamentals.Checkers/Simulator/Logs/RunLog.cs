@@ -52,8 +52,11 @@ public sealed class RunLog
         return LogText.Of(view.Title, view.Whole);
     }
 
-    internal LogView View(IReadOnlyList<LogMark> marks) =>
-        new(_recorder.Rows.All, marks, endsAtHarm: _simulation.Trace.Invariants is { IsHarmed: true });
+    internal LogView View(IReadOnlyList<LogMark> marks)
+    {
+        var endsAtHarm = _simulation.Trace.Invariants is { IsHarmed: true } && !_recorder.IsCutShort;
+        return new(_recorder.Rows.All, marks, endsAtHarm);
+    }
 
     private static RunLog Replay(FaultSearch search)
     {

@@ -1,6 +1,6 @@
 namespace Fundamentals.Simulator;
 
-/// <summary>Writes how each await ends: what it gets, what changed in the meantime, or that a crash has abandoned it.</summary>
+/// <summary>Writes how each await ends: what changed in the meantime, or that a crash has abandoned it.</summary>
 internal sealed class WaitRecorder(LogRows rows, CodeRecorder code)
 {
     private const int MaxRowsDuringWait = 2_000;

@@ -114,6 +114,20 @@ public sealed class RunLogTests
     }
 
     [Fact]
+    public void Record_HarmBeyondTheLimit_BlamesNoRow()
+    {
+        var log = LogOf(
+            sim =>
+            {
+                sim.AddService("app", app => app.Every(1.Seconds, () => { }));
+                sim.Never("it gets late", () => sim.Now > 205_000.Seconds);
+            },
+            seconds: 210_000);
+
+        Assert.EndsWith("too long to log", log);
+    }
+
+    [Fact]
     public void Record_AfterTheRunOrWithoutATrace_SaysWhatToDo()
     {
         var finished = new Simulation(seed: 1);
