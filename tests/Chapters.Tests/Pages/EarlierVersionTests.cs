@@ -74,7 +74,8 @@ public sealed class EarlierVersionTests(SmallBook book)
         await open.Cell("store-run").Locator(".run").ClickAsync();
         await open.Cell(Exercise).Locator(".run").ClickAsync();
 
-        await Expect(open.Cell(Exercise).Locator(".way-out")).ToContainTextAsync(Releases.DateOf(Releases.Newest));
+        // That is the last release that declares Done above this exercise.
+        await Expect(open.Cell(Exercise).Locator(".way-out")).ToContainTextAsync(Releases.DateOf("88bc5118"));
         Assert.Equal(1, await open.CountAsync(".way-out, .release:not([hidden])"));
         await FollowAsync(open, ".way-out a");
         await Expect(open.Code(Exercise)).ToHaveTextAsync("use(Done)");
