@@ -31,5 +31,12 @@ public sealed class DotNetInteractiveTests
         }
     }
 
-    private static IEnumerable<string> Texts(Cell cell) => cell.Results().Select(bundle => bundle.Text).OfType<string>();
+    private static IEnumerable<string> Texts(Cell cell) =>
+        cell.Results().Select(bundle => bundle.Text).OfType<string>().Select(WithLogAsMessages);
+
+    // That kernel's logs have no source lines, but they must have as many messages.
+    private static string WithLogAsMessages(string text) => string.Join("\n\n", text.Split("\n\n").Select(paragraph =>
+        paragraph.Split('\n')[0] is "What your code did:" or "What happened:"
+            ? $"A log with {paragraph.AsSpan().Count(" sends ")} messages"
+            : paragraph));
 }
