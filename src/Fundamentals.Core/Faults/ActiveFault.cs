@@ -32,9 +32,16 @@ internal sealed class ActiveFault(FaultInjector injector, int number, Fault faul
     };
 
     /// <summary>Counts a message if an aimed fault names it, and says whether it's the one to strike.</summary>
-    public bool Strikes(Message message) => _untilStrike > 0
-        && Fault.Nodes[0] == message.From && Fault.Others[0] == message.To
-        && (Fault.Aim?.Message is not { } name || HasName(message.Body, name)) && --_untilStrike == 0;
+    public bool Strikes(Link link, Message message)
+    {
+        if (_untilStrike == 0 || Fault.Nodes[0] != message.From || Fault.Others[0] != message.To)
+            return false;
+        var canStrike = Fault.Kind is not FaultKind.Error || CallErrors.CanStrike(Fault, link, message);
+        var isCounted = Fault.Aim?.Message is { } name ? HasName(message.Body, name) : canStrike;
+        if (isCounted)
+            _untilStrike--;
+        return _untilStrike == 0 && canStrike;
+    }
 
     public bool Matches(FaultKind kind, string node) => Fault.Kind == kind && Fault.Nodes[0] == node;
 

@@ -1,7 +1,7 @@
 namespace Fundamentals.Faults;
 
 /// <summary>An immutable description of a fault. See <see cref="FaultInjector"/> for the effect of each kind.</summary>
-public sealed record Fault
+public sealed partial record Fault
 {
     private Fault(FaultKind kind, IEnumerable<string> nodes, IEnumerable<string>? others = null)
     {
@@ -128,6 +128,7 @@ public sealed record Fault
     public bool Equals(Fault? other) =>
         other is not null && Kind == other.Kind && Factor == other.Factor && Offset == other.Offset && Rate == other.Rate
         && Delay == other.Delay && Aim == other.Aim && LoseMemory == other.LoseMemory
+        && IsAfterEffect == other.IsAfterEffect && HttpStatus == other.HttpStatus
         && Nodes.SequenceEqual(other.Nodes) && Others.SequenceEqual(other.Others);
 
     /// <inheritdoc/>
@@ -140,6 +141,8 @@ public sealed record Fault
             return AimedCode(message, number);
         if (Kind is FaultKind.LateStart)
             return $"Fault.StartLate({Code.Of(Nodes[0])}, {Code.Of(Delay)})";
+        if (Kind is FaultKind.Error)
+            return $"Fault.Refuse({Code.Of(Nodes[0])}{StatusCode})";
         var arguments = Kind switch
         {
             FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Hold => $"{Code.Of(Nodes)}, {Code.Of(Others)}",
@@ -160,6 +163,8 @@ public sealed record Fault
             return AimedText(message, number);
         if (Kind is FaultKind.LateStart)
             return $"{Nodes[0]} starts {Code.ExactWords(Delay)} later";
+        if (Kind is FaultKind.Error)
+            return $"{Nodes[0]} refuses requests{StatusText}";
         var extent = Kind switch
         {
             FaultKind.Partition => $" | {string.Join(" ", Others)}",
@@ -206,17 +211,25 @@ public sealed record Fault
             FaultKind.Loss => $"{what} is lost",
             FaultKind.Delay => $"{what} arrives {delay} late",
             FaultKind.Duplicate => $"{what} arrives again {delay} later",
+            FaultKind.Error when !IsAfterEffect => $"{what} is refused{StatusText}",
+            FaultKind.Error => $"{what} is replaced by {(HttpStatus is null ? "an error" : $"a {HttpStatus}")}",
             _ => $"{from} crashes just before it {sends}, and is down for {delay}",
         };
     }
 
     private string AimedCode(string? message, int number)
     {
-        var method = Kind is FaultKind.Loss ? "LoseMessage"
-            : Kind is FaultKind.Crash ? "CrashBeforeSending" : $"{Kind}Message";
-        var delay = Kind is FaultKind.Loss ? "" : $", {Code.Of(Delay)}";
+        var method = Kind switch
+        {
+            FaultKind.Loss => nameof(LoseMessage),
+            FaultKind.Crash => nameof(CrashBeforeSending),
+            FaultKind.Error => IsAfterEffect ? nameof(FailResponse) : nameof(RefuseRequest),
+            _ => $"{Kind}Message",
+        };
+        var link = $"{Code.Of(Nodes[0])}, {Code.Of(Others[0])}";
+        var delay = Kind is FaultKind.Loss or FaultKind.Error ? "" : $", {Code.Of(Delay)}";
         var named = message is null ? "null" : Code.Of(message);
-        return $"Fault.{method}({Code.Of(Nodes[0])}, {Code.Of(Others[0])}{delay}, {named}, number: {number})";
+        return $"Fault.{method}({link}{delay}, {named}, number: {number}{StatusCode})";
     }
 }
 
@@ -264,6 +277,12 @@ public enum FaultKind
 
     /// <summary>A user starts later. The nemesis doesn't generate this. See <see cref="Fault.StartLate"/>.</summary>
     LateStart,
+
+    /// <summary>
+    /// Calls fail fast, with an error. The nemesis doesn't generate this. See <see cref="Fault.RefuseRequest"/>,
+    /// <see cref="Fault.FailResponse"/> and <see cref="Fault.Refuse"/>.
+    /// </summary>
+    Error,
 }
 
 /// <summary>

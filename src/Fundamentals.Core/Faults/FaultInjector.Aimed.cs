@@ -38,10 +38,12 @@ public sealed partial class FaultInjector
     /// <summary>Decides what the aimed faults do to a message that is being sent. Returns null if none strikes it.</summary>
     internal DeliveryDecision? Strike(Link link, Message message, long sent)
     {
+        if (message.Body is Refusal { InjectedBy: not null })
+            return null;
         var decision = link.Source.Node is { IsCrashing: true } ? Unsent : null;
         for (var i = 0; i < _aimed.Count; i++)
         {
-            if (!_aimed[i].Strikes(message) || decision is not null)
+            if (!_aimed[i].Strikes(link, message) || decision is not null)
                 continue;
             var fault = _aimed[i].Fault;
             if (sent > 0)
@@ -49,8 +51,11 @@ public sealed partial class FaultInjector
             AllowRecovery(_runLength, _simulation.Now + fault.Delay);
             if (fault.Kind is FaultKind.Crash)
                 link.Source.Node!.CrashAfterStep(() => CrashFor(link.From, fault.Delay));
+            if (fault.Kind is FaultKind.Error)
+                Errors!.Strike(message, fault);
             decision = fault.Kind switch
             {
+                FaultKind.Error => DeliveryDecision.Pass,
                 FaultKind.Loss => Lost,
                 FaultKind.Delay => DeliveryDecision.Delay(fault.Delay),
                 FaultKind.Duplicate => DeliveryDecision.Duplicate(fault.Delay),
@@ -71,6 +76,18 @@ public sealed partial class FaultInjector
     /// <summary>Returns the time until which a run that has just stopped must go on, which may be in the past.</summary>
     internal TimeSpan EndOfRecovery() =>
         _runLength is { } length && _simulation.Now >= length ? _calmSince + (length / 2) : default;
+
+    private void RequireCall(Fault fault)
+    {
+        var link = _simulation.Network.Link(fault.Nodes[0], fault.Others[0]);
+        var (caller, callee) = fault.IsAfterEffect ? (link.Target, link.Source) : (link.Source, link.Target);
+        if (callee.Node is null || caller.Node is { Service: null })
+        {
+            throw new ArgumentException($"{fault.ToCode()} can't strike, because {caller.Name} can't call "
+                + $"{callee.Name}. A request goes from a user or service to a node, and its response the other way.",
+                nameof(fault));
+        }
+    }
 
     private TimeSpan LargestSkew()
     {

@@ -164,6 +164,16 @@ public sealed partial class FaultInjector
     /// <exception cref="ArgumentException">There is no such node, or the delay is negative.</exception>
     public IDisposable Duplicate(string node, TimeSpan delay) => Begin(Fault.Duplicate(node, delay));
 
+    /// <summary>
+    /// Makes a node refuse the calls that users and services make from now on, as during a deployment. They have no
+    /// effect, and throw an <see cref="UnavailableException"/> after a round trip. The node's jobs and its other
+    /// messages go on, unless you also <see cref="Crash"/> it.
+    /// </summary>
+    /// <param name="node">The node.</param>
+    /// <param name="status">What an HttpClient gets, from 400 to 599. Default: a refused connection.</param>
+    /// <exception cref="ArgumentException">There is no such node, or the status is out of range.</exception>
+    public IDisposable Refuse(string node, int? status = null) => Begin(Fault.Refuse(node, status));
+
     /// <summary>Ends every active fault.</summary>
     public void EndAll() => EndAll(_active.Concat(_aimed));
 
@@ -180,6 +190,8 @@ public sealed partial class FaultInjector
         _simulation.Guard.Loop.RequireNotElsewhere("A fault");
         var active = new ActiveFault(this, _history.Count + 1, fault, _simulation.Now);
         _history.Add(active);
+        if (fault.Kind is FaultKind.Error)
+            Errors ??= new CallErrors(_simulation);
         if (fault.Kind is FaultKind.LateStart)
             return active;
         (fault.Aim is null ? _active : _aimed).Add(active);
@@ -201,6 +213,8 @@ public sealed partial class FaultInjector
             _simulation.Network.Find(name);
         if (fault.Kind is FaultKind.LateStart && !_simulation.IsUser(fault.Nodes[0]))
             throw new ArgumentException($"Only a user can start late, and {fault.Nodes[0]} isn't one.", nameof(fault));
+        if (fault is { Kind: FaultKind.Error, Aim: not null })
+            RequireCall(fault);
         if (fault.Kind is FaultKind.LateStart || (fault.Others.Count > 0 && fault.Kind != FaultKind.Crash))
             return;
         var node = Target(fault).Node
@@ -219,6 +233,7 @@ public sealed partial class FaultInjector
             return;
         _partitions.Remove(active);
         _duplications.Remove(active);
+        Errors?.Periods.Remove(active);
         active.Ended = _simulation.Now;
         Note(active, begins: false);
         if (_holds.Remove(active))
@@ -226,6 +241,9 @@ public sealed partial class FaultInjector
         else if (active.Fault.Others.Count == 0 && active.Fault.Kind != FaultKind.Isolate)
             NodeFaults.Apply(active.Fault, Target(active.Fault), _simulation, _active);
     }
+
+    /// <summary>Gets what makes calls fail with errors, or null until such a fault begins.</summary>
+    internal CallErrors? Errors { get; private set; }
 
     internal Dictionary<string, string> Homes => _simulation.Trace.Homes;
 
@@ -264,6 +282,7 @@ public sealed partial class FaultInjector
         FaultKind.Hold => _holds,
         FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Isolate => _partitions,
         FaultKind.Duplicate => _duplications,
+        FaultKind.Error => Errors!.Periods,
         _ => null,
     };
 

@@ -99,7 +99,7 @@ public sealed class FaultSchedule
     {
         var isFirstEvent = simulation.EventCount == 1 && simulation.Guard.Loop.IsRunning;
         return fault.Aim is not null
-            || fault.Kind is FaultKind.LateStart
+            || fault.Kind is FaultKind.LateStart or FaultKind.Error
             || (fault.Kind is FaultKind.Skew && isFirstEvent);
     }
 }

@@ -99,8 +99,16 @@ public sealed record Refusal(string Reason, bool HadNoEffect)
     /// <summary>Gets whether a <see cref="Service"/> sent it, so that even a call for any response throws.</summary>
     internal bool IsFromService { get; init; }
 
+    /// <summary>Gets the fault that sent it in the node's place, or null if the node's own code did.</summary>
+    internal Fault? InjectedBy { get; init; }
+
     /// <summary>Returns the label that diagrams show.</summary>
-    public override string ToString() => IsFromService && !HadNoEffect ? "error" : "refused";
+    public override string ToString() => this switch
+    {
+        { InjectedBy.HttpStatus: { } status } => $"{status}",
+        { IsFromService: true, HadNoEffect: false } => "error",
+        _ => "refused",
+    };
 }
 
 /// <summary>
@@ -119,4 +127,7 @@ public sealed partial class UnavailableException : Exception
     /// timeout.
     /// </summary>
     public bool HadNoEffect { get; init; }
+
+    /// <summary>Gets the fault that caused it, or null if the node's own code did.</summary>
+    internal Fault? InjectedBy { get; init; }
 }

@@ -23,6 +23,12 @@ public enum DropReason
 
     /// <summary>It was a one-way message to a client, and clients accept only responses.</summary>
     Unexpected,
+
+    /// <summary>It was a request that a fault kept from its handler. The caller got an error.</summary>
+    Refused,
+
+    /// <summary>It was a response, and a fault sent the caller an error instead.</summary>
+    ReplacedByError,
 }
 
 /// <summary>The detail of a <see cref="Fundamentals.Simulator.TraceKind.Drop"/> in the trace.</summary>
@@ -39,6 +45,8 @@ public sealed record Dropped(DropReason Reason, string? Rule = null)
         DropReason.Cut => "cut off",
         DropReason.Down => "receiver is down",
         DropReason.Late => "too late",
+        DropReason.Refused => "refused",
+        DropReason.ReplacedByError => "replaced by an error",
         _ => "not expected",
     };
 }

@@ -132,8 +132,12 @@ public sealed partial class Network
         var sent = _simulation.Trace.Add(_simulation.Now, TraceKind.Send, link.From, message);
         var options = link.Options;
         var struck = _simulation.Faults.IsAiming ? _simulation.Faults.Strike(link, message, sent) : null;
+        var errors = _simulation.Faults.Errors;
+        errors?.StrikeIfInPeriod(link, message);
         if (_simulation.Faults.Blocks(link))
             Drop(message, Cut, sent);
+        else if (errors?.FaultOf(message) is { IsAfterEffect: true } fault)
+            errors.Replace(fault, link, message, sent);
         else if (_rules.Count == 0 && options.IsPlain && struck is null)
             Deliver(link, message, sent, link.DrawLatency(options));
         else if (link.Transmit(options, body, _simulation.Now.Ticks) is { } transmission)
@@ -176,6 +180,8 @@ public sealed partial class Network
     {
         if (_simulation.Faults.Blocks(delivery.Link))
             Drop(delivery.Message, Cut, delivery.Sent);
+        else if (_simulation.Faults.Errors is { } errors && errors.FaultOf(delivery.Message) is { } fault)
+            errors.Refuse(fault, delivery.Link, delivery.Message, delivery.Sent);
         else
             delivery.Receiver.Arrive(delivery.Message, delivery.Sent);
 

@@ -45,7 +45,7 @@ public abstract class Caller
     /// How long to wait, or <see cref="Timeout.InfiniteTimeSpan"/>. Default: <see cref="SimulationOptions.CallTimeout"/>.
     /// </param>
     /// <exception cref="TimeoutException">No response came. The request may have taken effect, or still may.</exception>
-    /// <exception cref="UnavailableException">The service's handler threw, or the node refused.</exception>
+    /// <exception cref="UnavailableException">The handler threw, the node refused or the connection broke.</exception>
     public Task<T> Call<T>(string to, object body, TimeSpan? timeout = null) =>
         Call<T>(to, body, timeout, CancellationToken.None);
 

@@ -3,6 +3,13 @@ namespace Fundamentals.Faults;
 /// <summary>Lists the faults that can strike a target, leaving out those that another one is equivalent to.</summary>
 internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns runs)
 {
+    private const int BadGateway = 502;
+    private const int ServiceUnavailable = 503;
+
+    // Any exception ends the script of a client that isn't a user, and such a script has to expect only timeouts.
+    private readonly bool _allCallersExpectErrors =
+        baseline.Clients.All(client => client.IsServed is null || baseline.IsUser(client.Name));
+
     /// <summary>Lists every kind of fault, with delays and pauses of the given lengths.</summary>
     public List<ScheduledFault> For(Target target, TimeSpan[] lengths) => For(target, lengths, scale.Outage);
 
@@ -24,6 +31,33 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
     public ScheduledFault[] SkewBothWays(string node, TimeSpan offset, TimeSpan at) =>
         [Skew(node, -offset, at), Skew(node, offset, at)];
 
+    /// <summary>Refuses a call's request, or replaces its response with an error.</summary>
+    public IEnumerable<ScheduledFault> Errors(Target message) =>
+        from status in StatusesFor(message)
+        let fault = message.IsResponse
+            ? Fault.FailResponse(message.Node, message.Receiver, message.Series.Name, message.Number, status)
+            : Fault.RefuseRequest(message.Node, message.Receiver, message.Series.Name, message.Number, status)
+        select new ScheduledFault(fault, TimeSpan.Zero);
+
+    /// <summary>Refuses a request and its retries, along with every other call to that node.</summary>
+    public IEnumerable<ScheduledFault> PeriodsOfErrors(Target request, TimeSpan length) =>
+        from status in _allCallersExpectErrors && !request.IsResponse ? StatusesFor(request) : []
+        select new ScheduledFault(Fault.Refuse(request.Receiver, status), request.At, length);
+
+    // An HttpClient throws for a broken connection but not for a bad status, so those take different paths.
+    private int?[] StatusesFor(Target target)
+    {
+        if (target is not { IsMessage: true, Event.Message: { Request: > 0 } message })
+            return [];
+        var (caller, callee) = target.IsResponse ? (message.To, message.From) : (message.From, message.To);
+        var isHttp = message.Body is INamedBody;
+        var canFail = baseline.Trace.IsService(caller)
+            || (baseline.IsUser(caller) && (isHttp || baseline.Trace.IsService(callee)));
+        if (!canFail || NodeNamed(callee) is null)
+            return [];
+        return isHttp ? [null, target.IsResponse ? BadGateway : ServiceUnavailable] : [null];
+    }
+
     private List<ScheduledFault> For(Target target, TimeSpan[] lengths, TimeSpan outage)
     {
         var faults = target.IsMessage ? ForMessage(target, lengths, outage) : ForStep(target, lengths, outage);
@@ -33,6 +67,8 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
     private IEnumerable<ScheduledFault> ForMessage(Target message, TimeSpan[] lengths, TimeSpan outage)
     {
         yield return message.Aim(FaultKind.Loss);
+        foreach (var error in Errors(message).Concat(PeriodsOfErrors(message, outage)))
+            yield return error;
         foreach (var length in lengths)
             yield return message.Aim(FaultKind.Delay, length);
 

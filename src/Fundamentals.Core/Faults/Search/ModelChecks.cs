@@ -59,7 +59,7 @@ internal static class ModelChecks
         foreach (var job in service.Jobs)
         {
             // A standby's job may be refused every time, and the end of the run may cut a job's last run short.
-            if (job.LastError is null || Responses.DescribeFailedCall(job.LastError) is not null)
+            if (job.LastError is null || job.LastError.IsFailedCall())
                 continue;
             var finishedRuns = service.IsBusy ? job.Runs - 1 : job.Runs;
             if (job.Failures >= finishedRuns)

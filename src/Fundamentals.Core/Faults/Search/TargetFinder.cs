@@ -42,6 +42,15 @@ internal sealed class TargetFinder(Trace trace, TimeSpan from)
 
     private void ReadSend(TraceEvent sent, Message message)
     {
+        // No fault strikes another fault's error, but the step that handles it is a target.
+        if (message.Body is Refusal { InjectedBy: not null })
+        {
+            var dropped = trace.Events[(int)sent.Id - 2];
+            if (_targetedSends.Contains(dropped.Cause))
+                _targetedSends.Add(sent.Id);
+            return;
+        }
+
         var series = new Series(TraceKind.Send, message.From, message.To, Fault.NameOf(message.Body));
         var number = CountActivity(series);
         var isResponse = message.Request > 0 && message.Request <= _newestRequest;

@@ -85,6 +85,12 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     /// <summary>Says whether a message responds to a call that has timed out, or that a crash has abandoned.</summary>
     public bool IsLate(Message message) => IsResponse(message) && !App!.Calls.ContainsKey(message.Request);
 
+    // A service that calls itself receives both the request and the response.
+    public bool IsResponse(Message message) =>
+        _requests.TryGetValue(message.Request, out var requestMessage) && requestMessage != message.Id;
+
+    public bool IsOwnRequest(Message message) => _requests.GetValueOrDefault(message.Request) == message.Id;
+
     public void AddJob(TimeSpan? period, Delegate source, Handler handler)
     {
         if (!IsInStartup)
@@ -131,10 +137,10 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
 
     public (Message Message, long Sent) Transmit(string to, object body, long request)
     {
-        var transmitted = simulation.Network.Send(Node.Endpoint, to, body, request);
+        // A fault asks whether the message is a request while it's being sent.
         if (request != 0)
-            _requests.Add(request, transmitted.Message.Id);
-        return transmitted;
+            _requests.Add(request, simulation.Network.MessageCount + 1);
+        return simulation.Network.Send(Node.Endpoint, to, body, request);
     }
 
     public IDisposable SetAlarm(TimeSpan after, IAlarm alarm)
@@ -147,18 +153,12 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     {
         var error = task.Exception!.InnerException!;
         simulation.Trace.Observer?.OnThrown(error);
-        if (!IsFailedCall(error) && BackgroundTasks.IsDiscarded(task, startup.Method.Module))
+        if (!error.IsFailedCall() && BackgroundTasks.IsDiscarded(task, startup.Method.Module))
             Report(error);
     }
 
     /// <summary>Ends the run after this step, so that neither a catch block nor an error response hides why.</summary>
     public void Reject(string advice) => simulation.Guard.Fail(simulation.Guard.Diagnosis.OfMistake(advice, Node.Who));
-
-    private static bool IsFailedCall(Exception error) => Responses.DescribeFailedCall(error) is not null;
-
-    // A service that calls itself receives both the request and the response.
-    private bool IsResponse(Message message) =>
-        _requests.TryGetValue(message.Request, out var requestMessage) && requestMessage != message.Id;
 
     private void RunStartup()
     {
@@ -202,7 +202,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     private void Fail(Origin origin, Exception error)
     {
         simulation.Trace.Observer?.OnThrown(error);
-        if (!IsFailedCall(error))
+        if (!error.IsFailedCall())
             Report(error);
         Respond(origin.Request, new Refusal(error.Message, HadNoEffect: false));
         origin.Job?.OnEnded(error);

@@ -23,7 +23,11 @@ internal static class Responses
             + "The outcome is unknown: the request may or may not have been processed.");
 
     public static UnavailableException ErrorOf(Message request, Refusal refusal) =>
-        new($"{request.To} failed: {refusal.Reason}") { HadNoEffect = refusal.HadNoEffect };
+        new($"{request.To} failed: {refusal.Reason}")
+        {
+            HadNoEffect = refusal.HadNoEffect,
+            InjectedBy = refusal.InjectedBy,
+        };
 
     public static InvalidCastException WrongType(Message request, object body, Type expected) => new(
         $"{request.To} answered {request.From}'s {request.Body} with {body} of type {body.GetType().Name}; "
@@ -35,15 +39,16 @@ internal static class Responses
         TimeoutException or TaskCanceledException => Client.TimesOut,
         OperationCanceledException { InnerException: TimeoutException } => Client.TimesOut,
         UnavailableException refusal => refusal.HadNoEffect ? "is refused" : GetsAnError,
+        _ => Diagnosis.AdviceIn(error) is null ? DescribeByName(error.GetType()) : null,
+    };
 
-        // These are matched by name, because the core doesn't depend on their libraries.
-        _ => error.GetType().FullName switch
-        {
-            "Polly.Timeout.TimeoutRejectedException" => Client.TimesOut,
-            "Polly.CircuitBreaker.BrokenCircuitException" => GetsAnError,
-            "System.Net.Http.HttpRequestException" when Diagnosis.AdviceIn(error) is null => GetsAnError,
-            _ => null,
-        },
+    // These are matched by name, because the core doesn't depend on their libraries.
+    private static string? DescribeByName(Type? type) => type?.FullName switch
+    {
+        null => null,
+        "Polly.Timeout.TimeoutRejectedException" => Client.TimesOut,
+        "Polly.CircuitBreaker.BrokenCircuitException" or "System.Net.Http.HttpRequestException" => GetsAnError,
+        _ => DescribeByName(type.BaseType),
     };
 
     private sealed class Null

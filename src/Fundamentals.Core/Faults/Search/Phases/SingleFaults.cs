@@ -8,7 +8,10 @@ internal sealed class SingleFaults(AimedSearch search) : Phase(search)
 
     // A duplicate comes last, because it breaks any handler that isn't idempotent, and would hide the rest.
     private static readonly List<FaultKind> MostEverydayFirst =
-        [FaultKind.Loss, FaultKind.Delay, FaultKind.Crash, FaultKind.Pause, FaultKind.Isolate, FaultKind.Duplicate];
+    [
+        FaultKind.Loss, FaultKind.Error, FaultKind.Delay, FaultKind.Crash, FaultKind.Pause, FaultKind.Isolate,
+        FaultKind.Duplicate,
+    ];
 
     public override string Name => "single faults";
 
