@@ -115,10 +115,10 @@ public sealed partial record Fault
         Aimed(FaultKind.Crash, from, to, downtime, message, number);
 
     /// <summary>
-    /// Makes a user start later than the scenario says. Nothing fails, so the trace has no event for it. Begin it
-    /// before the simulation first runs.
+    /// Makes a user or service start later than the scenario says. Nothing fails, so the trace has no event for it.
+    /// Begin it before the simulation first runs.
     /// </summary>
-    /// <param name="user">A client that was added as a user.</param>
+    /// <param name="user">A client that was added as a user, or a service, whose requests wait until then.</param>
     /// <param name="delay">How much later it starts. Must not be negative.</param>
     public static Fault StartLate(string user, TimeSpan delay) =>
         new(FaultKind.LateStart, [user]) { Delay = Require.NotNegative(delay, nameof(delay)) };
@@ -275,7 +275,9 @@ public enum FaultKind
     /// <summary>One message is late. The nemesis doesn't generate this. See <see cref="Fault.DelayMessage"/>.</summary>
     Delay,
 
-    /// <summary>A user starts later. The nemesis doesn't generate this. See <see cref="Fault.StartLate"/>.</summary>
+    /// <summary>
+    /// A user or service starts later. The nemesis doesn't generate this. See <see cref="Fault.StartLate"/>.
+    /// </summary>
     LateStart,
 
     /// <summary>

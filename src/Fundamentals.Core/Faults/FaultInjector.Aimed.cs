@@ -77,6 +77,18 @@ public sealed partial class FaultInjector
     internal TimeSpan EndOfRecovery() =>
         _runLength is { } length && _simulation.Now >= length ? _calmSince + (length / 2) : default;
 
+    private void PostponeService(Fault lateStart)
+    {
+        if (Target(lateStart) is not { Node: { Service.App: null } node } service)
+            return;
+        node.Pause();
+
+        // This resumes it, unless a real pause has begun meanwhile.
+        var start = _simulation.Now + lateStart.Delay;
+        _simulation.At(start, () => NodeFaults.Apply(Fault.Pause(node.Name), service, _simulation, _active));
+        AllowRecovery(_runLength, start + (_runLength.GetValueOrDefault() / 2));
+    }
+
     private void RequireCall(Fault fault)
     {
         var link = _simulation.Network.Link(fault.Nodes[0], fault.Others[0]);

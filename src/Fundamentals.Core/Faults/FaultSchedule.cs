@@ -11,6 +11,9 @@ public sealed record ScheduledFault(Fault Fault, TimeSpan At, TimeSpan? For = nu
 
     /// <summary>Returns a C# expression that creates this entry.</summary>
     public string ToCode() => $"new({Fault.ToCode()}, At: {Code.Of(At)}{(For is { } length ? $", For: {Code.Of(length)}" : "")})";
+
+    internal ScheduledFault WithLength(TimeSpan length) =>
+        For is null ? this with { Fault = Fault with { Delay = length } } : this with { For = length };
 }
 
 /// <summary>
@@ -46,6 +49,12 @@ public sealed class FaultSchedule
     /// </summary>
     public TimeSpan? RunLength { get; init; }
 
+    /// <summary>
+    /// Gets the names of the rules that don't apply under this schedule. A search lists those that rely on an order of
+    /// users which the schedule changes, so that they can't hide another rule's failure. Default: none.
+    /// </summary>
+    public IReadOnlyList<string> IgnoredRules { get; init; } = [];
+
     /// <summary>Gets the last time at which a fault begins or ends, or zero if the schedule is empty.</summary>
     public TimeSpan End => Faults.Count == 0 ? TimeSpan.Zero : Faults.Max(fault => fault.At + (fault.For ?? TimeSpan.Zero));
 
@@ -64,6 +73,8 @@ public sealed class FaultSchedule
                 throw new ArgumentException($"{fault} is scheduled at {at}, and it is {simulation.Now} already.", nameof(simulation));
         }
 
+        if (IgnoredRules.Count > 0)
+            simulation.Rules.Ignore(IgnoredRules);
         simulation.Faults.AllowRecovery(RunLength, End);
         foreach (var (fault, at, length) in Faults)
         {
@@ -84,10 +95,15 @@ public sealed class FaultSchedule
     /// <summary>Returns a C# expression that creates this schedule.</summary>
     public string ToCode()
     {
-        if (Faults.Count == 0 && RunLength is null)
+        List<string> settings = [];
+        if (RunLength is { } length)
+            settings.Add($"RunLength = {Code.Of(length)}");
+        if (IgnoredRules.Count > 0)
+            settings.Add($"IgnoredRules = {Code.Of(IgnoredRules)}");
+        if (Faults.Count == 0 && settings.Count == 0)
             return "FaultSchedule.Empty";
         var faults = string.Concat(Faults.Select(fault => $"\n    {fault.ToCode()},"));
-        var initializer = RunLength is { } length ? $" {{ RunLength = {Code.Of(length)} }}" : "";
+        var initializer = settings.Count > 0 ? $" {{ {string.Join(", ", settings)} }}" : "";
         return $"new FaultSchedule([{faults}\n]){initializer}";
     }
 

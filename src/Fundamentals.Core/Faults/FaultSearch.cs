@@ -28,6 +28,12 @@ public sealed partial class FaultSearch
     /// <summary>Gets what went wrong, or null if every run passed.</summary>
     public string? Failure => _shown.Failure;
 
+    /// <summary>
+    /// Gets the reasons not to trust a pass, such as a goal that was never false, each with how to settle it. They
+    /// don't count as a <see cref="Failure"/>, and a search that failed has none.
+    /// </summary>
+    public IReadOnlyList<string> Doubts { get; private set; } = [];
+
     /// <summary>Gets the last seed that ran, which is the failing one if there is one. Seed 0 has no faults.</summary>
     public ulong Seed => _runs.LastSeed;
 
@@ -130,12 +136,8 @@ public sealed partial class FaultSearch
             """;
     }
 
-    /// <summary>Says what failed and which faults that needs, or else what the search did and didn't cover.</summary>
-    public override string ToString()
-    {
-        var report = Seed == 0 ? $"The scenario fails without any fault: {Failure}" : _report;
-        return Failure is null ? report : FailureReport.WithException(report, _shown);
-    }
+    /// <summary>Says what failed and which faults that needs, or else its doubts, endings and coverage.</summary>
+    public override string ToString() => Failure is null ? _report : FailureReport.WithException(_report, _shown);
 
     /// <summary>Silently repeats the run of <see cref="Trace"/>, in a simulation that the caller prepares.</summary>
     internal Simulation Repeat(Action<Simulation> prepare) => _runs.Play(_shown.Seed, Schedule, prepare).Simulation;
@@ -168,7 +170,11 @@ public sealed partial class FaultSearch
         ArgumentOutOfRangeException.ThrowIfLessThan(seeds ?? 1, 1, nameof(seeds));
         var calm = _shown.Simulation;
         if (Failure is not null)
+        {
+            _report = WithLateRecovery($"The scenario fails without any fault: {Failure}", calm);
             return this;
+        }
+
         if (calm.EventCount <= 1 || calm.Nodes.Count < (faults is null ? 1 : 2))
         {
             throw new ArgumentException("The scenario must add a node to the simulation that it's given, or two nodes "
@@ -189,9 +195,13 @@ public sealed partial class FaultSearch
         search.Run();
         CountFaults(requested: Enum.GetValues<FaultKind>());
         if (_runs.Failed is not { } failed)
-            return new PassReport(_runs, calm, _returnsFailure).OfAimed(search);
+        {
+            Doubts = [.. new DoubtFinder(_runs, calm, _returnsFailure).OfAimed(search)];
+            return new PassReport(_runs, calm, Doubts).OfAimed(search);
+        }
+
         _shown = new FailureShrinker(_runs, failed).ShrinkAimed();
-        return FailureReport.OfAimed(_shown, _runs.Count);
+        return WithLateRecovery(FailureReport.OfAimed(_shown, _runs.Count), calm);
     }
 
     private string RunNemesis(Simulation calm, NemesisOptions faults, int? seeds)
@@ -200,10 +210,17 @@ public sealed partial class FaultSearch
         search.Run(seeds ?? NemesisSearch.UsualSeeds);
         CountFaults(requested: faults.Kinds);
         if (_runs.Failed is not { } failed)
-            return new PassReport(_runs, calm, _returnsFailure).OfNemesis(search.Options, Exercised);
+        {
+            Doubts = [.. new DoubtFinder(_runs, calm, _returnsFailure).OfAnySearch()];
+            return new PassReport(_runs, calm, Doubts).OfNemesis(search.Options, Exercised);
+        }
+
         _shown = new FailureShrinker(_runs, failed).Shrink(keepsFailure: false);
         return FailureReport.OfNemesis(failed, _shown, Exercised);
     }
+
+    private string WithLateRecovery(string report, Simulation calm) =>
+        new Overtime(_runs, calm).ExplainFailure(_shown) is { } recovery ? $"{report}\n{recovery}" : report;
 
     private void CountFaults(IReadOnlyList<FaultKind> requested)
     {

@@ -8,17 +8,24 @@ internal sealed class Invariants(Simulation simulation)
 
     private readonly List<(string What, Func<bool> Happens)> _harms = [];
     private readonly List<(string What, Func<bool> IsTrue)> _goals = [];
+    private readonly List<(string What, Func<bool> IsTrue)> _watchedGoals = [];
+    private IReadOnlyList<string> _ignored = [];
     private Violation? _harm;
 
     public Violation? Violation => _harm ?? (simulation.Guard.Loop.IsRunning ? null
-        : _goals.Find(goal => !goal.IsTrue()).What is { } unmet ? Now($"“{unmet}” is still false at the end") : null);
+        : UnmetGoal is { } unmet ? Now($"“{unmet}” is still false at the end") : null);
+
+    /// <summary>Gets the first goal that is false now, or null.</summary>
+    public string? UnmetGoal => _goals.Find(static goal => !goal.IsTrue()).What;
+
+    public bool AreGoalsMetYet => _goals.TrueForAll(static goal => IsTrueYet(goal.IsTrue));
 
     public bool HasGoals => _goals.Count > 0;
 
     public bool IsHarmed => _harm is not null;
 
     /// <summary>Gets whether more time could still turn the verdict into a pass.</summary>
-    public bool IsWaitingForGoal => !IsHarmed && _goals.Exists(static goal => !goal.IsTrue());
+    public bool IsWaitingForGoal => !IsHarmed && UnmetGoal is not null;
 
     /// <summary>Gets the verdict as a sentence.</summary>
     public string Verdict => (Violation?.What, _harms) switch
@@ -28,10 +35,30 @@ internal sealed class Invariants(Simulation simulation)
         _ => _harms.Count + _goals.Count == 1 ? "Invariant holds." : "Invariants hold.",
     };
 
-    public void AddGoal(string what, Func<bool> isTrue) => _goals.Add((what.TrimEnd('.'), isTrue));
+    /// <summary>Leaves out the rules with these names, including those that are stated later.</summary>
+    public void Ignore(IReadOnlyList<string> rules)
+    {
+        _ignored = [.. _ignored, .. rules];
+        _harms.RemoveAll(harm => rules.Contains(harm.What));
+        _goals.RemoveAll(goal => rules.Contains(goal.What));
+    }
+
+    public void AddGoal(string what, Func<bool> isTrue)
+    {
+        var name = what.TrimEnd('.');
+        if (_ignored.Contains(name))
+            return;
+        _goals.Add((name, isTrue));
+
+        // A goal that is stated after the run may have been false before.
+        if (!simulation.StoppedOnTime && simulation.GoalWatch?.IsWatching(name) is true)
+            _watchedGoals.Add((name, isTrue));
+    }
 
     public void AddHarm(string what, Func<bool> happens)
     {
+        if (_ignored.Contains(what.TrimEnd('.')))
+            return;
         _harms.Add((what.TrimEnd('.'), happens));
         if (_harm is null && happens())
             _harm = Now(_harms[^1].What);
@@ -41,12 +68,24 @@ internal sealed class Invariants(Simulation simulation)
     {
         if (simulation.GoalHistory is { Count: < MaxGoalHistory } history)
             history.AddRange(_goals.Select(static goal => IsTrueYet(goal.IsTrue)));
+        if (_watchedGoals.Count > 0)
+            LookAtGoals(simulation.GoalWatch!);
         for (var i = 0; _harm is null && i < _harms.Count; i++)
         {
             // Between the end of a crash and the node's start, its fields still describe the dead process.
             if (_harms[i].Happens() && !simulation.Nodes.Exists(node => node.IsRestarting))
                 _harm = Now(_harms[i].What);
         }
+    }
+
+    private void LookAtGoals(GoalWatch watch)
+    {
+        // Any goal that reads a service counts as false until that service has started.
+        if (simulation.Nodes.Exists(static node => node.Service is { App: null }))
+            return;
+        foreach (var (what, isTrue) in _watchedGoals)
+            watch.Add(what, IsTrueYet(isTrue));
+        _watchedGoals.RemoveAll(goal => !watch.IsWatching(goal.What));
     }
 
     // A goal is written for the end of a run, so it may read something that doesn't exist yet.

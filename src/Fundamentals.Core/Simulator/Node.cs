@@ -55,6 +55,9 @@ internal sealed class Node : INode, IReceiver
     /// <summary>Gets its state machine if that is a service, which stays the same across restarts.</summary>
     public ServiceHost? Service { get; }
 
+    /// <summary>Gets what describes its state, or null if it shows none.</summary>
+    public IHasState? State => Service is { HasState: false } ? null : Machine as IHasState;
+
     /// <summary>Gets whether its state machine has started, and hasn't crashed since.</summary>
     public bool IsRunning { get; private set; }
 
@@ -181,8 +184,6 @@ internal sealed class Node : INode, IReceiver
         if (State is { } machine)
             _simulation.Trace.StateLog?.Record(_simulation.Now, _simulation.Trace.Current, Name, machine);
     }
-
-    private IHasState? State => Service is { HasState: false } ? null : Machine as IHasState;
 
     private long ReadClockError()
     {

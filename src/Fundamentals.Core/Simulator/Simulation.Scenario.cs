@@ -30,6 +30,8 @@ public sealed partial class Simulation
     /// </summary>
     public string? Violation => Trace.Invariants?.Violation?.What ?? FailedAssertions.FirstIn(Nodes);
 
+    internal Invariants Rules => Trace.Invariants ??= new(this);
+
     /// <summary>
     /// Adds a client that stands for a person. A timeout or an error that its script doesn't catch becomes its
     /// <see cref="Client.Result"/>, instead of ending the run.
@@ -39,7 +41,7 @@ public sealed partial class Simulation
     public Client AddUser(string name, Func<Client, Task<string>> script) => AddUser(name, TimeSpan.Zero, script);
 
     /// <inheritdoc cref="AddUser(string, Func{Client, Task{string}})"/>
-    public Client AddUser(string name, Func<Client, Task> script) => AddUser(name, WithResult(script));
+    public Client AddUser(string name, Func<Client, Task> script) => AddUser(name, UserResults.Of(script));
 
     /// <summary>
     /// Adds a user who starts later. A timeout or an error that the script doesn't catch becomes the user's
@@ -77,7 +79,7 @@ public sealed partial class Simulation
 
     /// <inheritdoc cref="AddUser(string, TimeSpan, Func{Client, Task{string}})"/>
     public Client AddUser(string name, TimeSpan after, Func<Client, Task> script) =>
-        AddUser(name, after, WithResult(script));
+        AddUser(name, after, UserResults.Of(script));
 
     /// <summary>
     /// Adds a user next to a node. The user is on that node's side of every partition, isolation or hold that doesn't
@@ -99,14 +101,33 @@ public sealed partial class Simulation
 
     /// <inheritdoc cref="AddUser(string, string, TimeSpan, Func{Client, Task{string}})"/>
     public Client AddUser(string name, string at, TimeSpan after, Func<Client, Task> script) =>
-        AddUser(name, at, after, WithResult(script));
+        AddUser(name, at, after, UserResults.Of(script));
 
     /// <inheritdoc cref="AddUser(string, string, TimeSpan, Func{Client, Task{string}})"/>
     public Client AddUser(string name, string at, Func<Client, Task<string>> script) =>
         AddUser(name, at, TimeSpan.Zero, script);
 
     /// <inheritdoc cref="AddUser(string, string, TimeSpan, Func{Client, Task{string}})"/>
-    public Client AddUser(string name, string at, Func<Client, Task> script) => AddUser(name, at, WithResult(script));
+    public Client AddUser(string name, string at, Func<Client, Task> script) =>
+        AddUser(name, at, UserResults.Of(script));
+
+    /// <summary>
+    /// Adds a user whose script returns a value. Its text becomes the user's <see cref="Client.Result"/>, such as
+    /// "True" or "20". The "OK" of a handler that returns nothing becomes "finishes".
+    /// </summary>
+    public Client AddUser<T>(string name, Func<Client, Task<T>> script) => AddUser(name, UserResults.Of(script));
+
+    /// <inheritdoc cref="AddUser{T}(string, Func{Client, Task{T}})"/>
+    public Client AddUser<T>(string name, TimeSpan after, Func<Client, Task<T>> script) =>
+        AddUser(name, after, UserResults.Of(script));
+
+    /// <inheritdoc cref="AddUser{T}(string, Func{Client, Task{T}})"/>
+    public Client AddUser<T>(string name, string at, Func<Client, Task<T>> script) =>
+        AddUser(name, at, UserResults.Of(script));
+
+    /// <inheritdoc cref="AddUser{T}(string, Func{Client, Task{T}})"/>
+    public Client AddUser<T>(string name, string at, TimeSpan after, Func<Client, Task<T>> script) =>
+        AddUser(name, at, after, UserResults.Of(script));
 
     /// <summary>
     /// States an invariant as what must never happen. The run goes on if it does, and <see cref="Violation"/> and the
@@ -118,7 +139,7 @@ public sealed partial class Simulation
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(what);
         ArgumentNullException.ThrowIfNull(happens);
-        (Trace.Invariants ??= new(this)).AddHarm(what, AsRule(happens, outlivesCrash: false));
+        Rules.AddHarm(what, AsRule(happens, outlivesCrash: false));
     }
 
     /// <summary>States what must be true when the run has ended. You can call it before or after the run.</summary>
@@ -128,7 +149,7 @@ public sealed partial class Simulation
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(what);
         ArgumentNullException.ThrowIfNull(isTrue);
-        (Trace.Invariants ??= new(this)).AddGoal(what, AsRule(isTrue, outlivesCrash: true));
+        Rules.AddGoal(what, AsRule(isTrue, outlivesCrash: true));
         if (StoppedOnTime)
             WaitForGoals();
     }
@@ -138,15 +159,4 @@ public sealed partial class Simulation
     /// <exception cref="ArgumentException">There is no such node.</exception>
     public bool IsUp(string node) => (Network.Find(node).Node
         ?? throw new ArgumentException($"Name a node. {node} is a client, and never crashes.", nameof(node))).IsRunning;
-
-    private static Func<Client, Task<string>> WithResult(Func<Client, Task> script)
-    {
-        ArgumentNullException.ThrowIfNull(script);
-        return async user =>
-        {
-            user.Simulation.Trace.Observer?.OnCalling(script);
-            await script(user);
-            return "finishes";
-        };
-    }
 }

@@ -3,6 +3,8 @@ namespace Fundamentals.Simulator;
 // What a model tells a fault search about its assumptions, and the extra time that a search gives its goals.
 public sealed partial class Simulation
 {
+    private static readonly TimeSpan LongestOvertime = 24.Hours;
+
     private readonly List<string> _users = [];
     private readonly List<string> _fixedStarts = [];
 
@@ -13,8 +15,19 @@ public sealed partial class Simulation
     /// <summary>Gets or sets whether each goal was true after each early event, or null if that isn't kept.</summary>
     internal List<bool>? GoalHistory { get; set; }
 
+    internal GoalWatch? GoalWatch { get; set; }
+
+    /// <summary>Gets the goal that was false when the run should have ended, and for how much longer it was.</summary>
+    internal (string Goal, TimeSpan Length)? GoalWait { get; private set; }
+
+    /// <summary>Gets or sets for how many events a search lets the run go on after its end, unless it's done.</summary>
+    internal (long Events, Func<bool> IsDone)? Overtime { get; set; }
+
+    /// <summary>Gets whether no service is in the middle of a request or a job's run.</summary>
+    internal bool IsResting => !Nodes.Exists(static node => node is { IsRunning: true, Service.IsBusy: true });
+
     /// <summary>Tells a <see cref="FaultSearch"/> not to start these users later, because their time matters.</summary>
-    /// <param name="users">The names of users that have been added.</param>
+    /// <param name="users">The names of users or services that have been added.</param>
     /// <exception cref="ArgumentException">There is no name, or one is unknown.</exception>
     public void AssumeFixedStart(params string[] users)
     {
@@ -40,26 +53,42 @@ public sealed partial class Simulation
 
     internal bool IsUser(string name) => _users.Contains(name);
 
-    internal bool MayStartLate(string name) => IsUser(name) && !_fixedStarts.Contains(name);
+    internal bool IsUserOrService(string name) => IsUser(name) || Trace.IsService(name);
+
+    internal bool MayStartLate(string name) => IsUserOrService(name) && !_fixedStarts.Contains(name);
 
     /// <summary>Runs on while a goal is false, because the end of a run may fall in the middle of a job.</summary>
     private void WaitForGoals()
     {
-        if (Faults.GracePeriod is not { } grace || Trace.Invariants is not { IsWaitingForGoal: true } rules)
+        if (Faults.GracePeriod is not { } grace || Trace.Invariants is not { IsHarmed: false } rules)
+            return;
+        if (rules.UnmetGoal is not { } goal)
             return;
 
         // A goal can also be true only in the middle of a job, so it counts when the services are at rest.
+        var start = Now;
         var hasRested = false;
+        TimeSpan? metAt = null;
         RunOn(grace, () =>
         {
-            var isResting = !Nodes.Exists(static node => node is { IsRunning: true, Service.IsBusy: true });
-            hasRested |= isResting;
-            return !isResting || rules.IsWaitingForGoal;
+            hasRested |= IsResting;
+            metAt ??= rules.AreGoalsMetYet ? Now : null;
+            return !IsResting || rules.IsWaitingForGoal;
         });
 
         // A service with an endless loop never rests.
         if (!hasRested)
             RunOn(grace, () => rules.IsWaitingForGoal);
+        GoalWait = (goal, (metAt ?? Now) - TimeScale.Max(start, Faults.EndOfRecovery()));
+    }
+
+    private void RunOvertime()
+    {
+        if (Overtime is not var (events, isDone) || Faults.GracePeriod is null)
+            return;
+        var lastEvent = EventCount + events;
+        RunLoop(() => !isDone() && EventCount < lastEvent, (Now + LongestOvertime).Ticks);
+        StoppedOnTime = true;
     }
 
     private void RunOn(TimeSpan limit, Func<bool> shouldContinue)

@@ -224,6 +224,7 @@ public sealed partial class Simulation : TimeProvider
         }
         while (time > Now);
         WaitForGoals();
+        RunOvertime();
     }
 
     /// <summary>Runs for a span of virtual time, then advances the clock to the end of that span.</summary>

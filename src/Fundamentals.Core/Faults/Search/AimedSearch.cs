@@ -10,6 +10,8 @@ internal sealed class AimedSearch
     private const int SeedsForServices = 100;
     private const int SeedsForStateMachines = 1000;
 
+    private readonly ILookup<Series, int> _usualNumbers;
+
     public AimedSearch(SearchRuns runs, Simulation calm, int? seeds)
     {
         var hasServices = calm.Nodes.Exists(node => node.Service is not null);
@@ -18,21 +20,21 @@ internal sealed class AimedSearch
         Seeds = seeds ?? usualSeeds;
         Effort = Math.Max(1, (double)Seeds / usualSeeds);
         Scale = new TimeScale(calm);
-        Baseline = Try([]).Simulation;
+        Baseline = runs.Try(seed: 1, new FaultSchedule { RunLength = Scale.RunLength }).Simulation;
         Menu = new FaultMenu(Baseline, Scale, runs);
         Targets = TargetFinder.Find(Baseline, TimeSpan.Zero, TimeSpan.MaxValue);
+        _usualNumbers = Targets.ToLookup(target => target.Series, target => target.Number);
         Starts = new LateStarts(this);
     }
 
     /// <summary>Gets the phases, in the order in which they run.</summary>
     public IReadOnlyList<Phase> Phases => field ??=
     [
-        new UserRaces(this),
-        new JobRaces(this),
+        new Races(this),
         new SingleFaults(this),
         new WrongClocks(this),
         new EverydayPairs(this),
-        new TroubledRestarts(this),
+        new TroubledRecoveries(this),
         new SlowRaces(this),
         new ClockPairs(this),
         new LongOutages(this),
@@ -80,12 +82,19 @@ internal sealed class AimedSearch
         }
     }
 
-    public Trial Try(IEnumerable<ScheduledFault> faults, ulong seed = 1) =>
-        Runs.Try(seed, new FaultSchedule(faults) { RunLength = Scale.RunLength });
+    public Trial Try(IEnumerable<ScheduledFault> faults, ulong seed = 1)
+    {
+        ScheduledFault[] all = [.. faults];
+        string[] ignoredRules = [.. all.SelectMany(Starts.RulesUpsetBy)];
+        return Runs.Try(seed, new FaultSchedule(all) { RunLength = Scale.RunLength, IgnoredRules = ignoredRules });
+    }
 
     /// <summary>Makes a run whose failure wouldn't count as a bug.</summary>
-    public Trial Probe(ScheduledFault fault) =>
-        Runs.Run(seed: 1, new FaultSchedule(fault) { RunLength = Scale.RunLength });
+    public Trial Probe(ScheduledFault fault, string[] ignoredRules) =>
+        Runs.Run(seed: 1, new FaultSchedule(fault) { RunLength = Scale.RunLength, IgnoredRules = ignoredRules });
+
+    /// <summary>Says whether a message or step happens only after a fault, as a retry does.</summary>
+    public bool IsRecovery(Target target) => !_usualNumbers[target.Series].Contains(target.Number);
 
     /// <summary>Runs a fault, and lists what a second one can strike from a given time on.</summary>
     public List<Target> TargetsAfter(ScheduledFault first, TimeSpan since) =>

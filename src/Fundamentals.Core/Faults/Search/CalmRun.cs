@@ -5,9 +5,6 @@ internal static class CalmRun
 {
     public const string NobodyIsServed = "No client is served.";
 
-    // The first group of a GUID.
-    private const int HexDigitsOfRandomId = 8;
-
     /// <summary>Returns the first run, which has a failure if the design doesn't even work without faults.</summary>
     public static Trial Check(SearchRuns runs)
     {
@@ -32,6 +29,9 @@ internal static class CalmRun
     public static InvalidOperationException KeepsState(string evidence) => new(
         "Create every node and variable inside the scenario, so that it keeps no state between calls, "
         + $"and use the simulation's time and randomness. {evidence}");
+
+    public static bool ServesNobody(Simulation sim) =>
+        sim.Clients.Any(client => client.IsServed is false) && !sim.Clients.Any(client => client.IsServed is true);
 
     private static void Watch(Simulation sim)
     {
@@ -67,34 +67,20 @@ internal static class CalmRun
         }
     }
 
-    // A key from Guid.NewGuid differs in every run, but carries nothing over from the previous one.
     private static void RequireSameFacts(IEnumerable<string> first, IEnumerable<string> second)
     {
         foreach (var (one, other) in first.Zip(second))
         {
-            if (one != other && !HasRandomId(one))
+            if (one != other && RandomIds.Mask(one) != RandomIds.Mask(other))
                 throw KeepsState($"The same run went differently: first “{one}”, and then “{other}”.");
         }
     }
 
-    private static bool HasRandomId(string text)
-    {
-        var digitsInARow = 0;
-        foreach (var character in text)
-        {
-            digitsInARow = char.IsAsciiHexDigit(character) ? digitsInARow + 1 : 0;
-            if (digitsInARow == HexDigitsOfRandomId)
-                return true;
-        }
-
-        return false;
-    }
-
     private static string? DescribeIfNobodyIsServed(Simulation sim)
     {
-        var unserved = sim.Clients.Where(client => client.IsServed is false).Select(client => client.Name).ToList();
-        if (unserved.Count == 0 || sim.Clients.Any(client => client.IsServed is true))
+        if (!ServesNobody(sim))
             return null;
+        var unserved = sim.Clients.Where(client => client.IsServed is false).Select(client => client.Name);
         var causes =
             from node in sim.Nodes
             from error in node.Service?.Errors ?? []

@@ -20,6 +20,11 @@ internal sealed class Coverage
     /// <summary>Gets how many runs had each exception, under a key such as "api throws FormatException".</summary>
     public Dictionary<string, int> Exceptions { get; } = [];
 
+    public Endings Endings { get; } = new();
+
+    /// <summary>Gets the run that had to wait longest for its goals after its end, or null if none had to.</summary>
+    public Trial? SlowestRecovery { get; private set; }
+
     public int CountOf(FaultKind kind) => _faultCounts[(int)kind];
 
     public bool HasReadClock(string node) => _clockReaders.Contains(node);
@@ -44,6 +49,9 @@ internal sealed class Coverage
         foreach (var node in sim.Nodes)
             AddNode(node, sim.Trace);
         AddClients(sim.Clients);
+        Endings.Add(sim);
+        if (sim.GoalWait?.Length > (SlowestRecovery?.Simulation.GoalWait?.Length ?? TimeSpan.MinValue))
+            SlowestRecovery = trial;
     }
 
     private static bool HasBegun(ScheduledFault scheduled, Simulation sim) => scheduled.Fault.Aim is null

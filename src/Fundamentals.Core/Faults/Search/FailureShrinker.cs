@@ -20,7 +20,7 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
 
     private IReadOnlyList<ScheduledFault> Faults => _best.Schedule.Faults;
 
-    /// <summary>Shrinks an aimed search's failure, whose lengths come from a ladder with rungs far apart.</summary>
+    /// <summary>Shrinks an aimed search's failure, whose lengths may be odd or far longer than needed.</summary>
     public Trial ShrinkAimed()
     {
         for (var index = 0; index < Faults.Count; index++)
@@ -53,7 +53,8 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
         if (!failsAgain || _best.Failure is null)
             throw CalmRun.KeepsState($"Seed {_original.Seed} failed, but passed when it ran again.");
         var wasLengthened = _best.Simulation.Now > _original.Schedule.RunLength;
-        return wasLengthened ? _best : _best with { Schedule = new FaultSchedule(Faults) };
+        var plain = new FaultSchedule(Faults) { IgnoredRules = _original.Schedule.IgnoredRules };
+        return wasLengthened ? _best : _best with { Schedule = plain };
     }
 
     private string? FailureOf(FaultSchedule schedule, bool keepsFailure)
@@ -66,9 +67,7 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
     {
         var scheduled = Faults[index];
         var shorter = RoundLengths.TakeWhile(length => length < scheduled.Length);
-        Replace(index, shorter.Select(length => scheduled.For is null
-            ? scheduled with { Fault = scheduled.Fault with { Delay = length } }
-            : scheduled with { For = length }));
+        Replace(index, shorter.Select(scheduled.WithLength));
     }
 
     private void RoundStart(int index)
@@ -121,5 +120,5 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
     private Trial Record(IEnumerable<ScheduledFault> faults) => runs.Record(_original.Seed, ScheduleOf(faults));
 
     private FaultSchedule ScheduleOf(IEnumerable<ScheduledFault> faults) =>
-        new(faults) { RunLength = _original.Schedule.RunLength };
+        new(faults) { RunLength = _original.Schedule.RunLength, IgnoredRules = _original.Schedule.IgnoredRules };
 }

@@ -4,6 +4,8 @@ namespace Fundamentals.Faults;
 internal sealed record FirstFault(ScheduledFault Scheduled, TimeSpan At)
 {
     public FaultKind Kind => Scheduled.Fault.Kind;
+
+    public string Node => Scheduled.Fault.Nodes[0];
 }
 
 /// <summary>

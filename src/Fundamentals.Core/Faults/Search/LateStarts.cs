@@ -1,59 +1,97 @@
 namespace Fundamentals.Faults;
 
-/// <summary>Starts users just so much later that their steps meet those of other users and jobs.</summary>
+/// <summary>Starts users just so much later that their steps meet other users, jobs and expiries.</summary>
 internal sealed class LateStarts(AimedSearch search)
 {
-    public const int MaxUsers = 8;
-
-    // Shorter than a message's usual latency, so that a step can land between two others.
-    private static readonly TimeSpan Margin = 0.5.Milliseconds;
+    private const int ExpiriesPerUser = 2;
 
     private readonly UserActivity _activity = new(search.Baseline.Trace, search.Targets);
     private readonly Dictionary<string, StartLimit> _limits = [];
 
-    /// <summary>Gets the visits of the users who may start later.</summary>
-    public IEnumerable<Visit> Movable => _activity.Visits
-        .Where(visit => search.Runs.Allows(FaultKind.LateStart) && search.Baseline.MayStartLate(visit.User));
+    // For each user, the messages that it set off after each delay.
+    private readonly Dictionary<string, SortedList<TimeSpan, HashSet<Series>>> _paths = [];
 
-    public List<string> DeliberateOrders => [.. _limits.Values.Select(limit => limit.DeliberateOrder).OfType<string>()];
+    /// <summary>Gets the visits of the users who may start later.</summary>
+    public IEnumerable<Visit> Movable => _activity.Visits.Where(visit => search.Baseline.MayStartLate(visit.User));
+
+    /// <summary>Gets a doubt for each rule that breaks when two users swap.</summary>
+    public IEnumerable<string> Doubts => _limits.Values.SelectMany(limit => limit.Doubts);
+
+    /// <summary>Lists the rules that rely on an order which a late start changes.</summary>
+    public IEnumerable<string> RulesUpsetBy(ScheduledFault scheduled) =>
+        scheduled.Fault is { Kind: FaultKind.LateStart } start && _limits.TryGetValue(start.Nodes[0], out var limit)
+            ? limit.RulesUpsetBy(start.Delay)
+            : [];
 
     public IEnumerable<Trial> MeetUsers(Visit visit) =>
         TryEach(visit, DelaysToMeet(visit, step => step.User is not null && step.User != visit.User));
 
-    public IEnumerable<Trial> MeetJobs(Visit visit)
+    public IEnumerable<Trial> MeetJobs(Visit visit) => TryEach(visit, DelaysToMeet(visit, step => step.User is null));
+
+    /// <summary>
+    /// An expiry is no step, but it changes the answers that a user gets. Halving the time between two starts with
+    /// different answers leads to the start at which the expiry falls between two of the user's steps.
+    /// </summary>
+    public IEnumerable<Trial> MeetExpiries(Visit visit)
     {
-        // An expiry that a node reads from its clock is no step, so the usual lengths stand in for it.
-        var expiries = search.Baseline.Nodes.Exists(node => node.HasReadClock) ? search.Scale.Lengths : [];
-        return TryEach(visit, expiries.Concat(DelaysToMeet(visit, step => step.User is null)));
+        var latest = TimeScale.Min(search.Scale.Horizon, LimitOf(visit).Latest);
+        foreach (var trial in TryEach(visit, [latest / 2, latest]))
+            yield return trial;
+
+        var paths = _paths[visit.User];
+        var gaps = paths.Zip(paths.Skip(1))
+            .Where(pair => !pair.First.Value.SetEquals(pair.Second.Value))
+            .Select(pair => (Early: pair.First.Key, Late: pair.Second.Key))
+            .OrderByDescending(gap => gap.Late - gap.Early)
+            .Take(ExpiriesPerUser)
+            .ToList();
+        foreach (var trial in gaps.SelectMany(gap => Bisect(visit, gap.Early, gap.Late)))
+            yield return trial;
+    }
+
+    private IEnumerable<Trial> Bisect(Visit visit, TimeSpan early, TimeSpan late)
+    {
+        var paths = _paths[visit.User];
+        while (late - early > 2 * TimeScale.Margin)
+        {
+            var middle = (early + late) / 2;
+            yield return Try(visit, middle);
+            if (paths[middle].SetEquals(paths[early]))
+                early = middle;
+            else
+                late = middle;
+        }
     }
 
     // Only steps at the same node can affect each other, so each lands just before and just after the other one.
     private IEnumerable<TimeSpan> DelaysToMeet(Visit visit, Func<OwnedStep, bool> isOther) =>
         from other in _activity.Steps.Where(isOther)
         join own in _activity.Steps.Where(step => step.User == visit.User) on other.Node equals own.Node
-        from margin in new[] { -Margin, Margin }
+        from margin in new[] { -TimeScale.Margin, TimeScale.Margin }
         select other.At - own.At + margin;
+
+    private StartLimit LimitOf(Visit visit)
+    {
+        if (_limits.TryGetValue(visit.User, out var known))
+            return known;
+        _paths[visit.User] = new() { [TimeSpan.Zero] = UserActivity.MessagesOf(visit.User, search.Baseline.Trace) };
+        _limits[visit.User] = new StartLimit(search, _activity.Visits, visit);
+        return _limits[visit.User];
+    }
 
     private IEnumerable<Trial> TryEach(Visit visit, IEnumerable<TimeSpan> delays)
     {
-        if (!_limits.ContainsKey(visit.User))
-            _limits[visit.User] = new StartLimit(search, _activity.Visits, visit);
-        var limit = _limits[visit.User];
-        return delays.Where(delay => delay > TimeSpan.Zero && delay <= limit.ForHarms).Distinct()
-            .Select(delay => Try(visit, delay, judgesGoals: delay <= limit.ForGoals));
+        var latest = LimitOf(visit).Latest;
+        return delays.Where(delay => delay > TimeSpan.Zero && delay <= latest)
+            .Where(delay => !_paths[visit.User].ContainsKey(delay))
+            .Select(delay => Try(visit, delay));
     }
 
-    private Trial Try(Visit visit, TimeSpan delay, bool judgesGoals)
+    private Trial Try(Visit visit, TimeSpan delay)
     {
-        var start = new ScheduledFault(Fault.StartLate(visit.User, delay), TimeSpan.Zero);
-        if (!judgesGoals)
-        {
-            var probe = search.Probe(start);
-            return probe.IsHarmed ? search.Try([start]) : probe;
-        }
-
-        var trial = search.Try([start]);
+        var trial = search.Try([new ScheduledFault(Fault.StartLate(visit.User, delay), TimeSpan.Zero)]);
         search.Firsts.AddIfNew(trial, visit.Start + delay);
+        _paths[visit.User][delay] = UserActivity.MessagesOf(visit.User, trial.Simulation.Trace);
         return trial;
     }
 }

@@ -33,6 +33,8 @@ internal sealed class SearchRuns(
 
     public Coverage Coverage { get; } = new();
 
+    public GoalWatch Goals { get; } = new();
+
     // The scenario hasn't added its nodes yet, so the faults are installed by the run's first event.
     public static Simulation Create(ulong seed, FaultSchedule schedule)
     {
@@ -48,7 +50,7 @@ internal sealed class SearchRuns(
     /// <summary>Runs the scenario as part of the search.</summary>
     public Trial Try(ulong seed, FaultSchedule schedule)
     {
-        var trial = Run(seed, schedule);
+        var trial = Run(seed, schedule, sim => sim.GoalWatch = Goals);
         if (Failed is not null)
             return trial;
         Count++;
@@ -94,7 +96,8 @@ internal sealed class SearchRuns(
         }
         catch (Exception error) when (!EndsTheSearch(error))
         {
-            return new(seed, schedule, sim, $"{error.GetType().Name}: {error.Message}") { Printed = Printed, Error = error };
+            var failure = $"{error.GetType().Name}: {error.Message}";
+            return new(seed, schedule, sim, failure) { Printed = Printed, Error = error };
         }
     }
 

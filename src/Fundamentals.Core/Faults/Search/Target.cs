@@ -29,4 +29,7 @@ internal sealed record Target(TraceEvent Event, Series Series, int Number, bool 
 /// <param name="Node">The sender, or the node that takes the steps.</param>
 /// <param name="Receiver">The receiver, which is empty for steps.</param>
 /// <param name="Name">The name of the messages or timers.</param>
-internal sealed record Series(TraceKind Kind, string Node, string Receiver, string Name);
+internal sealed record Series(TraceKind Kind, string Node, string Receiver, string Name)
+{
+    public static Series Of(Message sent) => new(TraceKind.Send, sent.From, sent.To, Fault.NameOf(sent.Body));
+}

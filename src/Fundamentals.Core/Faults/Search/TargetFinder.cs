@@ -51,7 +51,7 @@ internal sealed class TargetFinder(Trace trace, TimeSpan from)
             return;
         }
 
-        var series = new Series(TraceKind.Send, message.From, message.To, Fault.NameOf(message.Body));
+        var series = Series.Of(message);
         var number = CountActivity(series);
         var isResponse = message.Request > 0 && message.Request <= _newestRequest;
         _newestRequest = Math.Max(_newestRequest, message.Request);

@@ -3,9 +3,12 @@ namespace Fundamentals.Faults;
 /// <summary>How long a search's faults last, judging by the length of the scenario's run without faults.</summary>
 internal sealed class TimeScale
 {
+    /// <summary>Shorter than a message's usual latency, so that a step can land between two others.</summary>
+    public static readonly TimeSpan Margin = 0.5.Milliseconds;
+
     private const int TimeoutsPerOutage = 3;
 
-    // A threshold such as "silent for 20 s" leaves no mark in a trace, so a fault's length climbs a ladder instead.
+    // A wrong clock or a second fault has no run to take its size from, so it climbs a ladder instead.
     private static readonly TimeSpan[] Ladder =
         [20.Milliseconds, 100.Milliseconds, 500.Milliseconds, 2.Seconds, 10.Seconds, 1.Minutes, 10.Minutes, 1.Hours];
 

@@ -33,4 +33,19 @@ internal sealed class UserActivity
 
     /// <summary>Gets each client's visit, earliest first.</summary>
     public List<Visit> Visits { get; } = [];
+
+    /// <summary>Returns the kinds of message that a user set off in a run, which outline the path it took.</summary>
+    public static HashSet<Series> MessagesOf(string user, Trace trace)
+    {
+        var isOwn = new bool[trace.Events.Count + 1];
+        HashSet<Series> messages = [];
+        foreach (var happened in trace.Events)
+        {
+            isOwn[happened.Id] = isOwn[happened.Cause] || happened.Node == user;
+            if (isOwn[happened.Id] && happened.Kind is TraceKind.Send)
+                messages.Add(Series.Of(happened.Message!));
+        }
+
+        return messages;
+    }
 }

@@ -5,7 +5,7 @@ namespace Fundamentals.Simulator;
 /// <param name="ReadResponse">Reads the response from that task once it has ended. Null if the code isn't async.</param>
 internal sealed record Handler(Func<object, object?> Start, Func<Task, object?>? ReadResponse = null)
 {
-    private const string Ok = "OK";
+    public const string Ok = "OK";
 
     /// <summary>Gets or sets the function as the model wrote it, which tells a log its line and variables.</summary>
     public Delegate? Source { get; set; }

@@ -21,7 +21,7 @@ internal static class ShownState
         }
     }
 
-    private static string? TextOf(object? state)
+    public static string? TextOf(object? state)
     {
         var text = state?.ToString();
         if (state is string or not IEnumerable || text != state.GetType().ToString())

@@ -25,9 +25,13 @@ internal sealed class ClockPairs(AimedSearch search) : Phase(search)
 
     private ScheduledFault[] SkewsFor(FirstFault first, string node, bool isOnlyClock)
     {
-        var restarts = first.Kind is FaultKind.Crash && first.Scheduled.Fault.Nodes[0] == node;
+        var restarts = first.Kind is FaultKind.Crash && first.Node == node;
         if (restarts && (isOnlyClock || first.Scheduled.Length <= Scale.Brief))
             return Search.Menu.SkewBothWays(node, Scale.MaxClockError, at: first.At + 1.Milliseconds);
+
+        // Once replicas have settled into their own rhythms, a jump can come between their steps.
+        if (first.Kind is FaultKind.LateStart && first.Node == node)
+            return Search.Menu.SkewBothWays(node, Scale.MaxClockError, at: Scale.Outage);
 
         // A clock that is wrong all along still agrees with itself.
         return isOnlyClock ? [] : Search.Menu.SkewBothWays(node, Scale.MaxClockError, at: TimeSpan.Zero);

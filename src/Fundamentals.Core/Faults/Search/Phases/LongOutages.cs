@@ -53,6 +53,9 @@ internal sealed class LongOutages(AimedSearch search) : Phase(search)
 
     private IEnumerable<ScheduledFault[]> NodeOutages()
     {
+        var firstRequests = Search.Targets.Where(target => target.Number == 1);
+        foreach (var errors in firstRequests.SelectMany(first => Search.Menu.PeriodsOfErrors(first, Scale.Longest)))
+            yield return [errors];
         foreach (var step in Search.Targets)
         {
             if (step.Event.Kind is not TraceKind.Deliver || step.Number > StepsPerSeries)

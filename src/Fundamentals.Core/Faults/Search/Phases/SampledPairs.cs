@@ -10,9 +10,6 @@ internal sealed class SampledPairs(AimedSearch search) : Phase(search)
     // What happens only after a fault is the retry and recovery code, so second faults mostly go there.
     private const int PreferenceForRecovery = 4;
 
-    private readonly ILookup<Series, int> _usualNumbers =
-        search.Targets.ToLookup(target => target.Series, target => target.Number);
-
     public override string Name => "other combinations";
 
     protected override int Budget =>
@@ -36,11 +33,8 @@ internal sealed class SampledPairs(AimedSearch search) : Phase(search)
         }
     }
 
-    private double DrawRank(Target target)
-    {
-        var isUsual = _usualNumbers[target.Series].Contains(target.Number);
-        return Search.Random.NextDouble() * (isUsual ? PreferenceForRecovery : 1);
-    }
+    private double DrawRank(Target target) =>
+        Search.Random.NextDouble() * (Search.IsRecovery(target) ? 1 : PreferenceForRecovery);
 
     // An iterator, so that the many targets that never get a turn cost nothing.
     private IEnumerable<ScheduledFault> ShuffledFaultsFor(Target target)

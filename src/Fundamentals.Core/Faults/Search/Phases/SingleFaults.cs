@@ -1,10 +1,18 @@
 namespace Fundamentals.Faults;
 
-/// <summary>Loses, delays and duplicates each message, and crashes, pauses and isolates a node at each step.</summary>
+/// <summary>
+/// Loses, fails, delays and duplicates each message, and crashes, pauses and isolates a node at each step.
+/// </summary>
 internal sealed class SingleFaults(AimedSearch search) : Phase(search)
 {
     // A failure among the first few messages of a series makes a shorter picture.
     private const int FirstFew = 3;
+
+    private const int TimeoutsPerHoldup = 2;
+    private const int NewsPerHoldup = 3;
+
+    // The rest of the budget is for the lengths that the runs themselves suggest.
+    private const double ShareForFixedLengths = 0.7;
 
     // A duplicate comes last, because it breaks any handler that isn't idempotent, and would hide the rest.
     private static readonly List<FaultKind> MostEverydayFirst =
@@ -13,52 +21,101 @@ internal sealed class SingleFaults(AimedSearch search) : Phase(search)
         FaultKind.Duplicate,
     ];
 
+    private readonly OwnTimes _times = new(search.Baseline.Trace, search.Scale.Brief);
+
+    // Once a response comes too late for its caller, a longer delay is the same as losing it.
+    private readonly HashSet<long> _tooLate = [];
+
     public override string Name => "single faults";
 
     protected override int Budget => 1500;
 
     protected override IEnumerable<Trial> Trials()
     {
-        // Once a response comes too late for its caller, a longer delay is the same as losing it.
-        var tooLate = new HashSet<long>();
-        foreach (var (target, scheduled) in ChooseAims())
+        var aims = ChooseAims();
+        var spareRuns = MaxRuns - aims.Count;
+        foreach (var aim in aims)
         {
-            var delaysResponse = scheduled.Fault.Kind is FaultKind.Delay && target.IsResponse;
-            if (delaysResponse && tooLate.Contains(target.Event.Id))
+            var kind = aim.Scheduled.Fault.Kind;
+            if (kind is FaultKind.Delay && _tooLate.Contains(aim.Target.Event.Id))
                 continue;
-            var trial = Search.Try([scheduled]);
-            if (delaysResponse && CameTooLate(target, trial))
-                tooLate.Add(target.Event.Id);
-            if (scheduled.Length <= Scale.Outage)
-                Search.Firsts.AddIfNew(trial, target.At);
+            var trial = Try(aim);
             yield return trial;
+            if (!IsLongHoldup(aim))
+                continue;
+
+            var lengths = ShorterLengths(aim, trial.Simulation.Trace);
+            IsSample |= lengths.Count > spareRuns;
+            foreach (var length in lengths.Take(spareRuns))
+            {
+                spareRuns--;
+                yield return Try(aim with { Scheduled = aim.Scheduled.WithLength(length) });
+            }
         }
     }
 
-    private IEnumerable<Aim> ChooseAims()
+    private Trial Try(Aim aim)
     {
-        var canOutlastRun = Scale.RunLength is not null && Scale.Longest > Scale.Outage;
-        var lengths = canOutlastRun ? [.. Scale.Lengths, Scale.Longest] : Scale.Lengths;
+        var trial = Search.Try([aim.Scheduled]);
+        if (aim.Scheduled.Length <= Scale.Outage)
+            Search.Firsts.AddIfNew(trial, aim.Target.At);
+        return trial;
+    }
+
+    private bool IsLongHoldup(Aim aim) => aim.Scheduled.Length > Scale.Brief && aim.Scheduled.Fault.Kind switch
+    {
+        FaultKind.Delay => true,
+        FaultKind.Pause => Search.Menu.HasWork(aim.Target.Node),
+        _ => false,
+    };
+
+    private List<TimeSpan> ShorterLengths(Aim aim, Trace heldUp)
+    {
+        var target = aim.Target;
+        var longest = aim.Scheduled.Length;
+        var shortest = longest > Scale.Outage ? Scale.Outage : Scale.Brief;
+        if (target.IsResponse && TimeoutOf(target, heldUp) is { } timeout)
+        {
+            _tooLate.Add(target.Event.Id);
+            longest = TimeScale.Min(longest, timeout - target.At);
+        }
+
+        // If there are too many, each order of magnitude gets its turn.
+        var afterNews = _times.JustAfterNews(target, heldUp, longest).Where(IsInRange)
+            .GroupBy(length => TimeScale.LadderUpTo(length).Length);
+        var beforeTimeouts = _times.JustBeforeTimeouts(target, heldUp).Where(IsInRange);
+        return [.. InTurns(afterNews).Take((int)(NewsPerHoldup * Search.Effort))
+            .Union(beforeTimeouts.Take(TimeoutsPerHoldup)).Order()];
+
+        bool IsInRange(TimeSpan length) => length > shortest && length < longest;
+    }
+
+    private List<Aim> ChooseAims()
+    {
+        var longest = Scale.RunLength is null ? Scale.Outage : Scale.Longest;
+        var lengths = new[] { Scale.Brief, Scale.Outage, longest }.Distinct().ToArray();
         var aims = Search.Targets
             .SelectMany(target => Search.Menu.For(target, lengths).Select(fault => new Aim(target, fault)))
             .ToList();
-        IsSample = aims.Count > MaxRuns;
-        return (IsSample ? SampleEveryKindAndLength(aims) : aims)
-            .OrderBy(aim => aim.Scheduled.Length > Scale.Outage)
-            .ThenBy(aim => aim.Target.Number > FirstFew)
-            .ThenBy(aim => MostEverydayFirst.IndexOf(aim.Scheduled.Fault.Kind))
-            .ThenBy(aim => aim.Scheduled.Length);
+        var limit = (int)(MaxRuns * ShareForFixedLengths);
+        IsSample = aims.Count > limit;
+        return
+        [
+            .. (IsSample ? EveryKindAndLengthInTurns(aims).Take(limit) : aims)
+                .OrderBy(aim => aim.Scheduled.Length > Scale.Outage)
+                .ThenBy(aim => aim.Target.Number > FirstFew)
+                .ThenBy(aim => MostEverydayFirst.IndexOf(aim.Scheduled.Fault.Kind))
+                .ThenBy(aim => aim.Scheduled.Length),
+        ];
     }
 
-    private IEnumerable<Aim> SampleEveryKindAndLength(List<Aim> aims)
-    {
-        var groups = aims.OrderBy(aim => aim.Target.Number)
-            .GroupBy(aim => (aim.Scheduled.Fault.Kind, aim.Scheduled.Length));
-        return InTurns(groups).Take(MaxRuns);
-    }
+    private static IEnumerable<Aim> EveryKindAndLengthInTurns(List<Aim> aims) => InTurns(
+        aims.OrderBy(aim => aim.Target.Number).GroupBy(aim => (aim.Scheduled.Fault.Kind, aim.Scheduled.Length)));
 
-    private static bool CameTooLate(Target response, Trial trial) => trial.Simulation.Trace.Events.Any(happened =>
-        happened.Cause == response.Event.Id && happened.Detail is Dropped { Reason: DropReason.Late });
+    private static TimeSpan? TimeoutOf(Target response, Trace trace) => (
+        from happened in trace.Events
+        where happened.Kind is TraceKind.Timeout && happened.Message!.Request == response.Event.Message!.Request
+        select (TimeSpan?)happened.At).FirstOrDefault();
 
     private sealed record Aim(Target Target, ScheduledFault Scheduled);
 }

@@ -1,31 +1,25 @@
 namespace Fundamentals.Faults;
 
 /// <summary>The sentences that say what a passing search covered, and so what its pass means.</summary>
-internal sealed class PassReport(SearchRuns runs, Simulation calm, bool returnsFailure)
+internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList<string> doubts)
 {
     private Coverage Coverage => runs.Coverage;
 
     public string OfAimed(AimedSearch search)
     {
         var leftOut = Enum.GetValues<FaultKind>().Where(kind => !runs.Allows(kind)).ToList();
-        List<string> lines = [Invariant($"No failure in {runs.Count:N0} runs.") + DescribePhases(search), .. Limits()];
+        List<string> lines = [Lead(Invariant($"in {runs.Count:N0} runs.")) + DescribePhases(search), .. Limits()];
         if (leftOut.Count > 0)
             lines.Add($"Never exercised: {string.Join(", ", leftOut)}.");
-        if (search.Starts.DeliberateOrders is [_, ..] orders)
-        {
-            lines.Add($"Check this: your rules hold only with {ListOf(orders)}, which the search took to be "
-                + "deliberate. If any order should work, swap their start times to see the failure.");
-        }
-
-        return string.Join('\n', lines.Concat(Doubts()));
+        return string.Join('\n', lines);
     }
 
     public string OfNemesis(NemesisOptions options, IReadOnlyDictionary<FaultKind, int> exercised)
     {
-        var verdict = Invariant($"No failure with seeds 1 to {runs.LastSeed:N0}.");
+        var extent = Invariant($"with seeds 1 to {runs.LastSeed:N0}.");
         if (options.HealAtEnd && options.MaxFaultDuration >= options.Duration)
-            verdict += $" HealAtEnd cut every fault short at {Code.Words(options.Start + options.Duration)}.";
-        return string.Join('\n', [verdict, .. Limits(), DescribeKinds(exercised), .. Doubts()]);
+            extent += $" HealAtEnd cut every fault short at {Code.Words(options.Start + options.Duration)}.";
+        return string.Join('\n', [Lead(extent), .. Limits(), DescribeKinds(exercised)]);
     }
 
     public static string DescribeKinds(IReadOnlyDictionary<FaultKind, int> exercised)
@@ -34,6 +28,13 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, bool returnsF
         var missed = string.Join(", ", exercised.Where(kind => kind.Value == 0).Select(kind => kind.Key));
         return $"Faults exercised: {string.Join(", ", counts.DefaultIfEmpty("none"))}."
             + (missed.Length > 0 ? $" Never exercised: {missed}." : "");
+    }
+
+    private string Lead(string extent)
+    {
+        var verdict = doubts.Count == 0 ? $"No failure {extent}" : $"Nothing else went wrong {extent}";
+        var lines = doubts.Select(doubt => $"Doubt: {doubt}");
+        return string.Join('\n', [.. lines, verdict, .. Coverage.Endings.Describe()]);
     }
 
     private static string DescribePhases(AimedSearch search)
@@ -72,25 +73,6 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, bool returnsF
         return calm.Trace.Invariants is { HasGoals: true }
             ? "No client waits for a response."
             : "No client waits for a response, so add sim.Eventually to check that the work gets done.";
-    }
-
-    // These may be deliberate, so they don't fail the search.
-    private IEnumerable<string> Doubts()
-    {
-        if (!returnsFailure && calm.Trace.Invariants is null)
-            yield return "Check this: the scenario never calls sim.Never or sim.Eventually.";
-        foreach (var client in calm.Clients)
-        {
-            if (client.IsServed is false && !Coverage.HasServed(client.Name))
-                yield return $"Check this: {client.Name} ends with a timeout or an error in every run.";
-            else if (!client.IsFinished)
-                yield return $"Check this: {client.Name} hasn't finished when the run ends, even without faults.";
-        }
-
-        foreach (var node in calm.Nodes.Where(node => node.Service is not null && !Coverage.HasTakenPart(node.Name)))
-            yield return $"Check this: {node.Name} never gets a message or runs a job.";
-        foreach (var (what, runCount) in Coverage.Exceptions)
-            yield return Invariant($"Check this: {what} in {runCount:N0} runs.");
     }
 
     private bool IsWiped(Node node) =>

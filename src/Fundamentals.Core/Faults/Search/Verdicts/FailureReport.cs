@@ -32,6 +32,15 @@ internal static class FailureReport
         return failed.Schedule.Faults.Count == 0 ? $"{thrown}\n{report}" : $"{report}\n{thrown}";
     }
 
+    /// <summary>Begins a sentence about a run, as in "Without any fault".</summary>
+    public static string DescribeWhen(FaultSchedule schedule) => schedule.Faults switch
+    {
+        [] => "Without any fault",
+        { Count: <= 2 } few => $"With {(few.Count == 1 ? "one fault" : "two faults")} "
+            + $"({string.Join("; ", few.Select(Describe))})",
+        var many => $"With {many.Count} faults",
+    };
+
     private static string Summarize(Trial shrunk)
     {
         var faultCount = shrunk.Schedule.Faults.Count(scheduled => scheduled.Fault.Kind is not FaultKind.LateStart);
@@ -61,6 +70,8 @@ internal static class FailureReport
             $"If that start time is deliberate, say so with sim.AssumeFixedStart({Code.Of(fault.Nodes[0])}).",
         FaultKind.Skew or FaultKind.Drift when sim.MaxClockError is null =>
             "If the design relies on better clocks, state its bound with sim.AssumeClocksWithin(maxError).",
+        FaultKind.Duplicate => "A proxy's retry, a queue or a double click can repeat a request. "
+            + "If nothing in your system does, pass without: [FaultKind.Duplicate].",
         _ => null,
     };
 }

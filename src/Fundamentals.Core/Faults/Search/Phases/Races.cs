@@ -1,0 +1,63 @@
+namespace Fundamentals.Faults;
+
+/// <summary>Starts each user or replica later, so that its steps interleave with others. That takes no fault.</summary>
+internal sealed class Races(AimedSearch search) : Phase(search)
+{
+    private const int MaxUsers = 8;
+    private const int MaxReplicas = 3;
+    private const int RunsAmongUsers = 300;
+    private const int RunsWithJobs = 150;
+
+    public override string Name => "late starts";
+
+    protected override int Budget => 500;
+
+    protected override IEnumerable<Trial> Trials()
+    {
+        if (!Search.Runs.Allows(FaultKind.LateStart))
+            return [];
+        var starts = Search.Starts;
+        var visits = AtMost(MaxUsers, starts.Movable);
+        return First(RunsAmongUsers, InTurns(visits.Select(starts.MeetUsers)))
+            .Concat(First(RunsWithJobs, InTurns(visits.Select(starts.MeetJobs))))
+            .Concat(ReplicasOutOfStep())
+            .Concat(visits.SelectMany(starts.MeetExpiries));
+    }
+
+    // Services with the same schedule would otherwise always act at the same instant, and in the same order.
+    private IEnumerable<Trial> ReplicasOutOfStep()
+    {
+        var schedules =
+            from node in Search.Baseline.Nodes
+            from job in node.Service?.Jobs ?? []
+            group node.Name by job.Period;
+        foreach (var schedule in schedules.Where(replicas => replicas.Distinct().Count() > 1))
+        {
+            var halfPeriod = TimeScale.Min((schedule.Key / 2) ?? Scale.Brief, Scale.Outage);
+            foreach (var replica in AtMost(MaxReplicas, schedule.Distinct().Where(Search.Baseline.MayStartLate)))
+            {
+                yield return StartLate(replica, halfPeriod);
+                yield return StartLate(replica, TimeScale.Margin);
+            }
+        }
+    }
+
+    private Trial StartLate(string replica, TimeSpan delay)
+    {
+        var trial = Search.Try([new ScheduledFault(Fault.StartLate(replica, delay), TimeSpan.Zero)]);
+        Search.Firsts.AddIfNew(trial, delay);
+        return trial;
+    }
+
+    private IEnumerable<Trial> First(int count, IEnumerable<Trial> trials)
+    {
+        foreach (var (index, trial) in trials.Index())
+        {
+            yield return trial;
+            if (index < count * Search.Effort)
+                continue;
+            IsSample = true;
+            yield break;
+        }
+    }
+}

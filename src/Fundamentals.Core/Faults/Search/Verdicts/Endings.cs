@@ -1,0 +1,76 @@
+namespace Fundamentals.Faults;
+
+/// <summary>How a search's runs ended: what the users were told, and what the nodes show.</summary>
+internal sealed class Endings
+{
+    private const int MaxListed = 6;
+    private const int MaxUsers = 4;
+    private const int MaxNodes = 4;
+    private const int MaxTextLength = 60;
+
+    private readonly List<Part[]> _runs = [];
+    private bool _isPartial;
+
+    public void Add(Simulation sim)
+    {
+        var users = sim.Clients.Where(client => client.Result != "").ToList();
+        var nodes = sim.Nodes.FindAll(node => node.State is not null);
+        _isPartial |= users.Count > MaxUsers || nodes.Count > MaxNodes;
+        _runs.Add(
+        [
+            .. users.Take(MaxUsers).Select(user => new Part(user.Name, user.Result)),
+            .. nodes.Take(MaxNodes).Select(node => new Part(node.Name, Describe(node))),
+        ]);
+    }
+
+    /// <summary>Lists the distinct endings, the most common first.</summary>
+    public IEnumerable<string> Describe()
+    {
+        var texts = _runs.SelectMany(parts => parts).Distinct().ToDictionary(part => part, TextOf);
+
+        // A counter or a time would make every ending distinct.
+        var varying = texts.GroupBy(text => text.Key.Name, text => text.Value)
+            .Where(own => own.Distinct().Count() > 2 * MaxListed)
+            .Select(own => own.Key)
+            .ToHashSet();
+        var endings = _runs
+            .CountBy(parts => string.Join(", ", parts.Select(part =>
+                varying.Contains(part.Name) ? $"{part.Name} varies" : texts[part])))
+            .Where(ending => ending.Key != "")
+            .OrderByDescending(ending => ending.Value)
+            .ToList();
+        if (endings.Count == 0)
+            yield break;
+
+        yield return _isPartial ? "How the runs ended for the first users and nodes:" : "How the runs ended:";
+        foreach (var (ending, count) in endings.Take(MaxListed))
+            yield return $"  {Runs(count)}: {ending}";
+        if (endings.Count > MaxListed)
+            yield return $"  {Runs(endings.Skip(MaxListed).Sum(ending => ending.Value))}: rarer endings";
+    }
+
+    private static string Runs(int count) => count == 1 ? "1 run" : Invariant($"{count:N0} runs");
+
+    private static string TextOf(Part part)
+    {
+        var text = RandomIds.Mask(part.Text).ReplaceLineEndings(" ");
+        return $"{part.Name} {(text.Length > MaxTextLength ? $"{text[..MaxTextLength]}…" : text)}";
+    }
+
+    private static string Describe(Node node)
+    {
+        if (node.Service is { App.HasLostMemory: true })
+            return "is down";
+        try
+        {
+            return node.State!.DescribeState()?.Value is { Length: > 0 } value ? $"shows “{value}”" : "shows nothing";
+        }
+        catch (Exception error) when (error is not (OperationCanceledException or ThreadInterruptedException))
+        {
+            // Describing a run must not change its verdict.
+            return "shows nothing";
+        }
+    }
+
+    private sealed record Part(string Name, string Text);
+}

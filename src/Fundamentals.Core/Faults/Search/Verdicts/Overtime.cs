@@ -1,0 +1,103 @@
+namespace Fundamentals.Faults;
+
+/// <summary>Lets a few runs go on long after their end, to find out whether the scenario stops too early.</summary>
+/// <remarks>The scenario didn't ask for that time, so nothing that happens in it counts as a failure.</remarks>
+internal sealed class Overtime(SearchRuns runs, Simulation calm)
+{
+    private const int MaxLosses = 10;
+
+    // Both limits are multiples of the events in the run without faults.
+    private const int LengthAfterPass = 15;
+    private const int LengthAfterFailure = 400;
+    private const int MaxEvents = 50_000;
+
+    private TimeSpan RunLength => calm.Now;
+
+    /// <summary>Says when a run that missed a goal would have met it, or returns null if it wouldn't.</summary>
+    public string? ExplainFailure(Trial failed)
+    {
+        if (!calm.StoppedOnTime || failed.IsHarmed || failed.Error is not null)
+            return null;
+        var longer = Extend(failed.Seed, failed.Schedule, LengthAfterFailure,
+            isDone: sim => sim is { IsResting: true, Trace.Invariants: { HasGoals: true, IsWaitingForGoal: false } });
+        return longer is { Failure: null, Simulation: { Now: var end } recovered } && !CalmRun.ServesNobody(recovered)
+            ? $"The run may only be too short, because with more time it passes by {Code.Words(end)}. "
+                + "If that's soon enough, make RunFor longer than that, and search again."
+            : null;
+    }
+
+    /// <summary>Returns the first reason to doubt a pass that longer runs give, or null.</summary>
+    public string? FindDoubt(FirstFaults firsts)
+    {
+        if (!calm.StoppedOnTime)
+            return null;
+        var losses = firsts.All.Where(first => first.Kind is FaultKind.Loss).Take(MaxLosses);
+        var chosen = losses.Select(loss => (Seed: 1UL, Schedule: new FaultSchedule(loss.Scheduled))).ToList();
+        chosen.Insert(0, (1, FaultSchedule.Empty));
+        if (runs.Coverage.SlowestRecovery is { } slowest)
+            chosen.Add((slowest.Seed, slowest.Schedule));
+        return chosen.Select(run => FindDoubt(run.Seed, run.Schedule)).FirstOrDefault(doubt => doubt is not null);
+    }
+
+    private string? FindDoubt(ulong seed, FaultSchedule schedule)
+    {
+        TimeSpan? usualEnd = null;
+        string? relapsed = null;
+        var longer = Extend(seed, schedule, LengthAfterPass, isDone: sim =>
+        {
+            usualEnd ??= sim.Now;
+            relapsed = sim.IsResting ? sim.Trace.Invariants?.UnmetGoal : null;
+            return relapsed is not null;
+        });
+        if (longer is not { Error: null, Simulation: var extended } || usualEnd is null)
+            return null;
+
+        var when = FailureReport.DescribeWhen(schedule);
+        if (extended.Trace.Invariants is { IsHarmed: true, Violation: { } harm })
+            return TooShort($"{when}, “{harm.What}” happens", harm.At);
+        if (FindLateMessage(extended.Trace, usualEnd.Value) is { Message: { } late } sent)
+            return TooShort($"{when}, {late.From} sends “{Fault.NameOf(late.Body)}” to {late.To}", sent.At);
+        return relapsed is null ? null
+            : $"“{relapsed}” never settles. {when}, it's true at {Code.Words(usualEnd.Value)} and false again at "
+                + $"{Code.Words(extended.Now)}. If new work keeps arriving, stop that work before RunFor ends.";
+    }
+
+    private string TooShort(string what, TimeSpan at) =>
+        $"A run of {Code.Words(RunLength)} is too short for the design's own timers. {what} at {Code.Words(at)}. "
+        + "Make RunFor longer than that.";
+
+    // Finds the first new activity after a whole run's length with nothing but the usual polls.
+    private TraceEvent? FindLateMessage(Trace trace, TimeSpan usualEnd)
+    {
+        var lastSent = new Dictionary<Series, TimeSpan>();
+        var lastNews = TimeSpan.Zero;
+        foreach (var sent in trace.Events.Where(happened => happened.Kind is TraceKind.Send))
+        {
+            var series = Series.Of(sent.Message!);
+            var isUsual = lastSent.TryGetValue(series, out var previous) && sent.At - previous <= RunLength;
+            lastSent[series] = sent.At;
+            if (isUsual)
+                continue;
+            if (sent.At > usualEnd && sent.At - lastNews > RunLength)
+                return sent;
+            lastNews = sent.At;
+        }
+
+        return null;
+    }
+
+    private Trial? Extend(ulong seed, FaultSchedule schedule, int length, Func<Simulation, bool> isDone)
+    {
+        var events = Math.Min(length * calm.EventCount, MaxEvents);
+        var faults = new FaultSchedule(schedule.Faults) { RunLength = RunLength, IgnoredRules = schedule.IgnoredRules };
+        try
+        {
+            return runs.Run(seed, faults, sim => sim.Overtime = (events, () => isDone(sim)));
+        }
+        catch (SimulationException)
+        {
+            // The model may be incomplete beyond its end.
+            return null;
+        }
+    }
+}
