@@ -29,9 +29,25 @@ public sealed record HttpCall(string Method, string Path, HttpPayload Payload, i
         ?? throw new ArgumentException($"Add {{{name}}} to the route that handles {Method} {Path}.", nameof(name));
 
     /// <summary>Reads the body as JSON, with System.Text.Json's defaults for the web.</summary>
-    /// <exception cref="JsonException">The body is empty, null or not JSON of that type.</exception>
-    public T ReadJson<T>() => JsonSerializer.Deserialize<T>(Payload.Bytes.AsSpan(), JsonSerializerOptions.Web)
-        ?? throw new JsonException($"The body of {Method} {Path} is null.");
+    /// <exception cref="JsonException">
+    /// The body is empty, null or not JSON of that type. Unless a route's handler catches it, the caller gets a 400.
+    /// </exception>
+    public T ReadJson<T>()
+    {
+        try
+        {
+            return JsonSerializer.Deserialize<T>(Payload.Bytes.AsSpan(), JsonSerializerOptions.Web)
+                ?? throw new JsonException($"The body of {Method} {Path} is null.");
+        }
+        catch (JsonException error)
+        {
+            error.Data[nameof(ReadJson)] = true;
+            throw;
+        }
+    }
+
+    /// <summary>Tells an error in a request's body from one in other JSON that the handler reads.</summary>
+    internal static bool IsAboutBody(JsonException error) => error.Data.Contains(nameof(ReadJson));
 
     /// <summary>Writes method, path and body.</summary>
     public override string ToString() => $"{Method} {Path} {Payload}".TrimEnd();

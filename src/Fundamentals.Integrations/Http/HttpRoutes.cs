@@ -1,5 +1,6 @@
 using System.Net;
 using System.Runtime.CompilerServices;
+using System.Text.Json;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
@@ -45,7 +46,7 @@ internal sealed class HttpRoutes
         if (best is not null)
         {
             _app.Simulation.Trace.Observer?.OnCalling(best.Source);
-            return best.Handler(call with { Route = best.Route });
+            return Handle(best, call);
         }
 
         // A 404 would let a model with a misspelled path pass every search.
@@ -53,5 +54,18 @@ internal sealed class HttpRoutes
         return Task.FromResult(HttpReply.Of((int)HttpStatusCode.NotFound));
     }
 
-    private sealed record Endpoint(string Method, HttpRoute Route, Delegate Source, Func<HttpCall, Task<HttpReply>> Handler);
+    private static async Task<HttpReply> Handle(Endpoint endpoint, HttpCall call)
+    {
+        try
+        {
+            return await endpoint.Handler(call with { Route = endpoint.Route });
+        }
+        catch (JsonException error) when (HttpCall.IsAboutBody(error))
+        {
+            return HttpReply.OfText(error.Message, (int)HttpStatusCode.BadRequest);
+        }
+    }
+
+    private sealed record Endpoint(
+        string Method, HttpRoute Route, Delegate Source, Func<HttpCall, Task<HttpReply>> Handler);
 }

@@ -2,6 +2,7 @@ using System.Collections.Immutable;
 using System.Diagnostics;
 using System.Net;
 using System.Net.Sockets;
+using System.Runtime.CompilerServices;
 using Fundamentals.Histories;
 using Fundamentals.Simulator;
 
@@ -18,11 +19,16 @@ namespace Fundamentals.Integrations;
 /// node: HttpRequestException with HttpRequestError.NameResolutionError, at once. A crashed or cut-off node does not refuse:
 /// it says nothing, as a machine without power. The current Activity travels as the traceparent header.
 /// A service whose handler throws responds with a 500. An https address works like an http one, without TLS.
+/// A fault of <see cref="Faults.FaultKind.Error"/> gives its status, or else a refused or reset connection.
 /// </remarks>
 public sealed partial class SimulatedHttpHandler : HttpMessageHandler
 {
     private const string TraceParent = "traceparent";
     private const int DefaultPort = 80;
+    private const string SendingFailed = "An error occurred while sending the request.";
+
+    // A real handler reads a body only once it has connected, so a refusal leaves even a stream ready for a retry.
+    private static readonly ConditionalWeakTable<HttpContent, HttpPayload> UnsentBodies = [];
 
     private readonly Caller _caller;
     private readonly TimeSpan _timeout;
@@ -64,12 +70,11 @@ public sealed partial class SimulatedHttpHandler : HttpMessageHandler
         try
         {
             var reply = await _caller.Call<object>(host, call, _timeout, cancellationToken);
-            return Respond(request, host, reply);
+            return Respond(request, host, call, reply);
         }
         catch (UnavailableException error)
         {
-            var status = error.HadNoEffect ? HttpStatusCode.ServiceUnavailable : HttpStatusCode.InternalServerError;
-            return Respond(request, host, HttpReply.OfText(error.Message, (int)status));
+            return Respond(request, host, call, AnswerFor(error, call));
         }
         catch (TimeoutException late)
         {
@@ -77,6 +82,22 @@ public sealed partial class SimulatedHttpHandler : HttpMessageHandler
             var message = $"{host} did not answer {call} of {_caller.Name} within {limit}.";
             throw new TaskCanceledException(message, late, CancellationToken.None);
         }
+    }
+
+    private static object AnswerFor(UnavailableException error, HttpCall call) => error switch
+    {
+        { InjectedBy.HttpStatus: { } status } => HttpReply.Of(status),
+        { InjectedBy.IsAfterEffect: true } => throw ConnectionReset(),
+        { InjectedBy: not null } => new HttpRefusal(call.Port),
+        { HadNoEffect: true } => HttpReply.OfText(error.Message, (int)HttpStatusCode.ServiceUnavailable),
+        _ => HttpReply.OfText(error.Message, (int)HttpStatusCode.InternalServerError),
+    };
+
+    private static HttpRequestException ConnectionReset()
+    {
+        var reset = new SocketException((int)SocketError.ConnectionReset);
+        var read = new IOException("Unable to read data from the transport connection: Connection reset.", reset);
+        return new HttpRequestException(SendingFailed, read);
     }
 
     // In a service this ends the run, because a retry or an error response would hide it.
@@ -107,17 +128,43 @@ public sealed partial class SimulatedHttpHandler : HttpMessageHandler
             .ToImmutableArray();
         if (Activity.Current is { IdFormat: ActivityIdFormat.W3C, Id: { } id } && !request.Headers.Contains(TraceParent))
             headers = headers.Add(new(TraceParent, id));
-        var bytes = request.Content is { } content ? await content.ReadAsByteArrayAsync(cancellationToken) : [];
+        var bytes = request.Content is { } content ? await ReadBody(content, cancellationToken) : [];
         var uri = request.RequestUri!;
         var port = uri.IsDefaultPort ? DefaultPort : uri.Port;
-        return new HttpCall(request.Method.Method, uri.PathAndQuery, new HttpPayload([.. bytes], headers), port);
+        return new HttpCall(request.Method.Method, uri.PathAndQuery, new HttpPayload(bytes, headers), port);
     }
 
-    private HttpResponseMessage Respond(HttpRequestMessage request, string host, object answer)
+    // ReadAsByteArrayAsync would buffer the content, and so let a retry send a stream that can be read only once.
+    private static async Task<ImmutableArray<byte>> ReadBody(HttpContent content, CancellationToken cancellationToken)
+    {
+        if (UnsentBodies.TryGetValue(content, out var unsent))
+        {
+            UnsentBodies.Remove(content);
+            return unsent.Bytes;
+        }
+
+        using var body = new MemoryStream();
+        try
+        {
+            await content.CopyToAsync(body, cancellationToken);
+        }
+        catch (InvalidOperationException error) when (error is not ObjectDisposedException)
+        {
+            throw new HttpRequestException(SendingFailed, error);
+        }
+
+        return [.. body.ToArray()];
+    }
+
+    private HttpResponseMessage Respond(HttpRequestMessage request, string host, HttpCall call, object answer)
     {
         if (answer is HttpRefusal refusal)
         {
-            throw new HttpRequestException(HttpRequestError.ConnectionError, $"Connection refused ({host}:{refusal.Port})", new SocketException((int)SocketError.ConnectionRefused));
+            if (request.Content is not null)
+                UnsentBodies.AddOrUpdate(request.Content, call.Payload);
+            var message = $"Connection refused ({host}:{refusal.Port})";
+            var refused = new SocketException((int)SocketError.ConnectionRefused);
+            throw new HttpRequestException(HttpRequestError.ConnectionError, message, refused);
         }
 
         if (answer is not HttpReply reply)
