@@ -44,7 +44,7 @@ public sealed class FaultSearchTests
 
     [Fact]
     public void Run_AScenarioThatChecksNothing_SaysSo() =>
-        Assert.Contains("never calls sim.Never", $"{FaultSearch.Run(sim => { CountTwice(sim); }, Crashes, seeds: 2)}");
+        Assert.Contains("has no rule", $"{FaultSearch.Run(sim => { CountTwice(sim); }, Crashes, seeds: 2)}");
 
     [Fact]
     public void Run_WithoutAFailure_SaysWhichFaultsNeverHappened()

@@ -6,9 +6,12 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
     private const int BadGateway = 502;
     private const int ServiceUnavailable = 503;
 
-    // Any exception ends the script of a client that isn't a user, and such a script has to expect only timeouts.
-    private readonly bool _allCallersExpectErrors =
-        baseline.Clients.All(client => client.IsServed is null || baseline.IsUser(client.Name));
+    /// <summary>
+    /// Gets a calling client that isn't a user, or null. Any exception ends its script, which has to expect only
+    /// timeouts, and any service may pass an error on to it.
+    /// </summary>
+    public Client? ClientThatRulesOutErrors { get; } =
+        baseline.Clients.FirstOrDefault(client => client.IsServed is not null && !baseline.IsUser(client.Name));
 
     /// <summary>Lists every kind of fault, with delays and pauses of the given lengths.</summary>
     public List<ScheduledFault> For(Target target, TimeSpan[] lengths) => For(target, lengths, scale.Outage);
@@ -41,7 +44,7 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
 
     /// <summary>Refuses a request and its retries, along with every other call to that node.</summary>
     public IEnumerable<ScheduledFault> PeriodsOfErrors(Target request, TimeSpan length) =>
-        from status in _allCallersExpectErrors && !request.IsResponse ? StatusesFor(request) : []
+        from status in request.IsResponse ? [] : StatusesFor(request)
         select new ScheduledFault(Fault.Refuse(request.Receiver, status), request.At, length);
 
     // An HttpClient throws for a broken connection but not for a bad status, so those take different paths.
@@ -53,7 +56,7 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
         var isHttp = message.Body is INamedBody;
         var canFail = baseline.Trace.IsService(caller)
             || (baseline.IsUser(caller) && (isHttp || baseline.Trace.IsService(callee)));
-        if (!canFail || NodeNamed(callee) is null)
+        if (!canFail || NodeNamed(callee) is null || ClientThatRulesOutErrors is not null)
             return [];
         return isHttp ? [null, target.IsResponse ? BadGateway : ServiceUnavailable] : [null];
     }

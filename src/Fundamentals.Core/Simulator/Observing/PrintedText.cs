@@ -28,7 +28,8 @@ internal sealed class PrintedText
                 lines.Add((line, 1));
         }
 
-        var all = string.Join('\n', lines.Select(line => line.Times == 1 ? line.Text : $"{line.Text} ({line.Times} times)"));
+        var counted = lines.Select(line => line.Times == 1 ? line.Text : $"{line.Text} ({line.Times} times)");
+        var all = string.Join('\n', counted);
         var isWhole = all.Length <= MaxShown && _text.Length < MaxKept;
         return isWhole ? all : $"{all[..Math.Min(all.Length, MaxShown)]}\n… The rest is left out.";
     }

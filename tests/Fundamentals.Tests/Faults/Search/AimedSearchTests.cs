@@ -93,7 +93,7 @@ public sealed class AimedSearchTests
         var text = $"{Search(Design.UsesAKey)}";
 
         Assert.Equal(text, $"{Search(Design.UsesAKey)}");
-        Assert.Matches("(?s)^No failure.*all of its single faults and everyday pairs.*random.*lasted up to 20 s", text);
+        Assert.Matches("(?s)^No failure.*all of its late starts, single faults and everyday pairs.*random.*lasted up to 20 s", text);
         Assert.Contains("wiped the memory of api, and kept the memory of bank", text);
         Assert.Matches(@"served in \d+ of the runs", text);
     }
@@ -154,8 +154,8 @@ public sealed class AimedSearchTests
             },
             cancellationToken: TestContext.Current.CancellationToken);
 
-        // Seed 0 runs twice and seed 1 once, before the other seeds.
-        Assert.Equal(3 + expected, calmRuns);
+        // Seed 0 runs twice, and so does seed 1: as the baseline, and beyond its end.
+        Assert.Equal(4 + expected, calmRuns);
     }
 
     [Fact]
@@ -168,7 +168,7 @@ public sealed class AimedSearchTests
             sim.AddDurableService("job", app => app.OnStart(async () =>
             {
                 try { await app.Call("db", "save"); }
-                catch (TimeoutException) { app.Send("db", "save"); }
+                catch (Exception error) when (error.IsFailedCall()) { app.Send("db", "save"); }
             }));
             sim.Eventually("it's saved", () => isSaved);
             sim.RunFor(10.Seconds);
@@ -230,7 +230,7 @@ public sealed class AimedSearchTests
             sim.RunFor(5.Seconds);
         });
 
-        Assert.Contains("Check this: api throws NullReferenceException", $"{search}");
+        Assert.Contains("Doubt: api throws NullReferenceException", $"{search}");
     }
 
     [Fact]

@@ -76,7 +76,7 @@ public sealed class CombinationTests
             sim.AddUser("Ann", async ann =>
             {
                 for (var attempt = 0; attempt < 18 && !isSaved; attempt++)
-                    await Task.WhenAny(ann.Call("db", "save"));
+                    await Task.WhenAll(Task.WhenAny(ann.Call("db", "save")), ann.Delay(1.Seconds));
             });
             sim.Eventually("it's saved", () => isSaved);
             sim.RunFor(10.Seconds);

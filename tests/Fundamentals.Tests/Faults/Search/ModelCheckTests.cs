@@ -25,6 +25,16 @@ public sealed class ModelCheckTests
             sim => sim.Eventually("it's bought", () => isBought));
     }
 
+    [Theory]
+    [InlineData("12345678")]
+    [InlineData("3fa85f64-5717-4562-b3fc-2c963f66afa6")]
+    public void Run_StateOutsideBesideSomethingLikeAGuid_Throws(string order)
+    {
+        var seen = new HashSet<string>();
+
+        AssertRejects("no state between calls", api => api.Map("buy", () => $"{order} is new: {seen.Add(order)}"));
+    }
+
     [Fact]
     public void Run_AGuidInAMessage_IsNotTakenForState() =>
         Assert.Null(SearchShop(api => api.Map("buy", Guid.NewGuid)).Failure);
@@ -82,12 +92,12 @@ public sealed class ModelCheckTests
         });
 
         Assert.Null(search.Failure);
-        Assert.Contains("Check this: Bob ends with a timeout or an error in every run", $"{search}");
+        Assert.Contains("Doubt: Bob ends with a timeout or an error in every run", $"{search}");
     }
 
     [Fact]
     public void Run_AServiceThatNobodyCalls_IsMentioned() => Assert.Contains(
-        "Check this: spare never gets a message", $"{SearchShop(Sell, sim => sim.AddService("spare", Sell))}");
+        "Doubt: spare never gets a message", $"{SearchShop(Sell, sim => sim.AddService("spare", Sell))}");
 
     [Fact]
     public void Run_AHandlerThatFailsEveryone_IsNamed() =>

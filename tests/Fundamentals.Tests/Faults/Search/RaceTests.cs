@@ -30,7 +30,19 @@ public sealed class RaceTests
     }
 
     [Fact]
-    public void Run_ARuleThatNeedsTheUsersOrder_PassesAndSaysSo()
+    public void Run_AHarmThatNeedsTheUsersOrder_DoesNotHideTheirRace()
+    {
+        static void Scenario(Simulation sim) =>
+            Deposits(sim, _ => sim.Never("Bob is first", () => sim.Clients[1].Result == "sees 1"));
+
+        var search = Searches.RunWithOnly(Scenario, FaultKind.LateStart);
+
+        Assert.Equal("a deposit is lost", search.Replay(Scenario).Violation);
+        Assert.Contains("""IgnoredRules = ["Bob is first"]""", search.ToTest());
+    }
+
+    [Fact]
+    public void Run_ARuleThatNeedsTheUsersOrder_IsADoubt()
     {
         var search = Searches.Run(sim =>
         {
@@ -47,7 +59,7 @@ public sealed class RaceTests
         });
 
         Assert.Null(search.Failure);
-        Assert.Contains("Ann before Bob", $"{search}");
+        Assert.Matches("Bob misses Ann's write.*Ann comes after Bob.*AssumeFixedStart", Assert.Single(search.Doubts));
     }
 
     [Fact]
@@ -114,9 +126,9 @@ public sealed class RaceTests
     public void StartLateAndAssumeFixedStart_WithoutAUser_Throw()
     {
         var sim = new Simulation(seed: 1);
-        sim.AddService("api", _ => { });
+        sim.AddClient("client", _ => Task.CompletedTask);
 
-        Assert.Throws<ArgumentException>(() => sim.Faults.Begin(Fault.StartLate("api", 1.Seconds)));
+        Assert.Throws<ArgumentException>(() => sim.Faults.Begin(Fault.StartLate("client", 1.Seconds)));
         Assert.Throws<ArgumentException>(() => sim.AssumeFixedStart("Ann"));
         Assert.Throws<ArgumentException>(() => sim.AssumeFixedStart());
     }

@@ -1,0 +1,92 @@
+using Fundamentals.Faults;
+using Fundamentals.Histories;
+using Fundamentals.Simulator;
+
+namespace Fundamentals.Tests.Faults.Search;
+
+public sealed class ErrorSearchTests
+{
+    [Fact]
+    public void Run_AnErrorThatIsTakenForNoEffect_IsFoundUnlessErrorsAreLeftOut()
+    {
+        static void Scenario(Simulation sim) => Pay(sim, attempts: 1, isDeclined: error => error is UnavailableException);
+
+        var fault = Assert.Single(Searches.Run(Scenario).Schedule.Faults).Fault;
+
+        Assert.Equal(Fault.FailResponse("bank", "Ann", "true"), fault);
+        Assert.Null(Searches.Run(Scenario, FaultKind.Error).Failure);
+    }
+
+    [Theory]
+    [InlineData(1, 0)]
+    [InlineData(2, 2)]
+    public void Run_ARefusal_ProvesNothingAboutAnEarlierAttempt(int attempts, int faultsNeeded)
+    {
+        var search = Searches.Run(
+            sim => Pay(sim, attempts, isDeclined: error => error is UnavailableException { HadNoEffect: true }));
+
+        Assert.Equal(faultsNeeded, search.Schedule.Faults.Count);
+    }
+
+    [Fact]
+    public void Run_RetriesThatAbsorbOneError_AreOutlastedByAPeriodOfErrors()
+    {
+        var search = Searches.Run(sim =>
+        {
+            var ann = Pay(sim, attempts: 5, isDeclined: error => error is UnavailableException);
+            sim.Never("Ann is declined", () => ann.Result == "is declined");
+        });
+
+        Assert.Equal(Fault.Refuse("bank"), Assert.Single(search.Schedule.Faults).Fault);
+    }
+
+    [Fact]
+    public void Run_APlainClientThatCatchesOnlyTimeouts_GetsNoErrors()
+    {
+        var search = Searches.Run(sim =>
+        {
+            sim.AddDurableService("db", db => db.Map("save", () => { }));
+            sim.AddService("api", api => api.Map("buy", () => api.Call("db", "save", Timeout.InfiniteTimeSpan)));
+            sim.AddClient("client", async client =>
+            {
+                try
+                {
+                    await client.Call("api", "buy");
+                }
+                catch (TimeoutException)
+                {
+                    client.Note("gives up");
+                }
+            });
+            sim.RunFor(5.Seconds);
+        });
+
+        Assert.Null(search.Failure);
+        Assert.Contains("AddUser", $"{search}");
+    }
+
+    private static Client Pay(Simulation sim, int attempts, Func<Exception, bool> isDeclined)
+    {
+        var isCharged = false;
+        sim.AddDurableService("bank", bank => bank.Map("charge", () => isCharged = true));
+        var ann = sim.AddUser("Ann", async user =>
+        {
+            for (var attempt = 1; ; attempt++)
+            {
+                try
+                {
+                    await user.Call("bank", "charge");
+                    return "pays";
+                }
+                catch (Exception error) when (error.IsFailedCall())
+                {
+                    if (attempt == attempts)
+                        return isDeclined(error) ? "is declined" : "doesn't know";
+                }
+            }
+        });
+        sim.Never("Ann is charged but declined", () => isCharged && ann.Result == "is declined");
+        sim.RunFor(10.Seconds);
+        return ann;
+    }
+}
