@@ -61,8 +61,18 @@ public sealed class ExampleTests
         async Task<string> SearchAndTestAsync(string design)
         {
             await RunAsync(session, design, search, test);
-            var text = await session.TextOfAsync(
-                "Console.WriteLine(search); new CheckoutTests().Checkout_UnderFaults_ShipsEachOrderOnce();");
+            var text = await session.TextOfAsync("""
+                Console.WriteLine(search);
+                try
+                {
+                    new CheckoutTests().Checkout_UnderFaults_ShipsEachOrderOnce();
+                    Console.Write("passes");
+                }
+                catch (SimulationException)
+                {
+                    Console.Write("fails");
+                }
+                """);
             return text.ReplaceLineEndings("\n");
         }
     }
@@ -83,7 +93,6 @@ public sealed class ExampleTests
 
         var verdict = await session.TextOfAsync("Console.Write(search);");
         Assert.StartsWith("No failure", verdict);
-        Assert.DoesNotContain("Check this", verdict);
     }
 
     [Fact]

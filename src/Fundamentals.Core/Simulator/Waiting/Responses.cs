@@ -7,6 +7,7 @@ internal static class Responses
     public static readonly object Nothing = new Null();
 
     private const string GetsAnError = "gets an error";
+    private const string IsRefused = "is refused";
 
     /// <summary>Converts what a handler returned into a message's body.</summary>
     public static object Of(object? result) =>
@@ -38,9 +39,11 @@ internal static class Responses
     {
         TimeoutException or TaskCanceledException => Client.TimesOut,
         OperationCanceledException { InnerException: TimeoutException } => Client.TimesOut,
-        UnavailableException refusal => refusal.HadNoEffect ? "is refused" : GetsAnError,
+        UnavailableException refusal => refusal.HadNoEffect ? IsRefused : GetsAnError,
         _ => Diagnosis.AdviceIn(error) is null ? DescribeByName(error.GetType()) : null,
     };
+
+    public static bool DescribesFailedCall(string result) => result is Client.TimesOut or IsRefused or GetsAnError;
 
     // These are matched by name, because the core doesn't depend on their libraries.
     private static string? DescribeByName(Type? type) => type?.FullName switch

@@ -7,6 +7,7 @@ internal sealed class Endings
     private const int MaxUsers = 4;
     private const int MaxNodes = 4;
     private const int MaxTextLength = 60;
+    private const string Fails = "gets a timeout or error";
 
     private readonly List<Part[]> _runs = [];
     private bool _isPartial;
@@ -18,12 +19,12 @@ internal sealed class Endings
         _isPartial |= users.Count > MaxUsers || nodes.Count > MaxNodes;
         _runs.Add(
         [
-            .. users.Take(MaxUsers).Select(user => new Part(user.Name, user.Result)),
+            .. users.Take(MaxUsers).Select(user => new Part(user.Name, Describe(user))),
             .. nodes.Take(MaxNodes).Select(node => new Part(node.Name, Describe(node))),
         ]);
     }
 
-    /// <summary>Lists the distinct endings, the most common first.</summary>
+    /// <summary>Lists the distinct endings, first those in which the fewest users fail, even if rare.</summary>
     public IEnumerable<string> Describe()
     {
         var texts = _runs.SelectMany(parts => parts).Distinct().ToDictionary(part => part, TextOf);
@@ -34,10 +35,12 @@ internal sealed class Endings
             .Select(own => own.Key)
             .ToHashSet();
         var endings = _runs
-            .CountBy(parts => string.Join(", ", parts.Select(part =>
+            .Where(parts => parts.Length > 0)
+            .GroupBy(parts => string.Join(", ", parts.Select(part =>
                 varying.Contains(part.Name) ? $"{part.Name} varies" : texts[part])))
-            .Where(ending => ending.Key != "")
-            .OrderByDescending(ending => ending.Value)
+            .OrderBy(runs => runs.First().Count(part => part.Text == Fails))
+            .ThenByDescending(runs => runs.Count())
+            .Select(runs => (Text: runs.Key, Count: runs.Count()))
             .ToList();
         if (endings.Count == 0)
             yield break;
@@ -46,7 +49,7 @@ internal sealed class Endings
         foreach (var (ending, count) in endings.Take(MaxListed))
             yield return $"  {Runs(count)}: {ending}";
         if (endings.Count > MaxListed)
-            yield return $"  {Runs(endings.Skip(MaxListed).Sum(ending => ending.Value))}: rarer endings";
+            yield return $"  {Runs(endings.Skip(MaxListed).Sum(ending => ending.Count))}: other endings";
     }
 
     private static string Runs(int count) => count == 1 ? "1 run" : Invariant($"{count:N0} runs");
@@ -56,6 +59,8 @@ internal sealed class Endings
         var text = RandomIds.Mask(part.Text).ReplaceLineEndings(" ");
         return $"{part.Name} {(text.Length > MaxTextLength ? $"{text[..MaxTextLength]}…" : text)}";
     }
+
+    private static string Describe(Client user) => Responses.DescribesFailedCall(user.Result) ? Fails : user.Result;
 
     private static string Describe(Node node)
     {

@@ -54,8 +54,8 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
 
     private IEnumerable<string> Limits()
     {
-        var readsClocks = calm.Trace.Nodes.Any(Coverage.HasReadClock);
-        var clocks = readsClocks ? $" Clocks were up to {Code.Words(Coverage.LargestSkew)} off." : "";
+        var readsWrongClocks = runs.Allows(FaultKind.Skew) && calm.Trace.Nodes.Any(Coverage.HasReadClock);
+        var clocks = readsWrongClocks ? $" Clocks were up to {Code.Words(Coverage.LargestSkew)} off." : "";
         var longest = Code.Words(Coverage.LongestFault);
         yield return $"Faults lasted up to {longest}, so a longer timeout or lease is untested.{clocks}";
         if (Coverage.CountOf(FaultKind.Crash) > 0)
