@@ -130,6 +130,7 @@ public sealed class AddSimulationTests
         sim.RunUntilIdle();
 
         Assert.True(hasPassed);
+        Assert.Empty(sim.Warnings);
     }
 
     private Simulation Run(
@@ -159,6 +160,7 @@ public sealed class AddSimulationTests
         if (crashAt is { } time)
             sim.At(time, () => sim.Faults.Restart("shop"));
         sim.RunFor(5.Minutes);
+        Assert.Empty(sim.Warnings);
         return sim;
     }
 }

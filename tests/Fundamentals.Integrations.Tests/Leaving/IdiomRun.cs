@@ -50,6 +50,7 @@ internal static class IdiomRun
         try
         {
             sim.RunFor(5.Seconds);
+            Assert.Empty(sim.Warnings);
             return (string.Join(" ", sim.Clients.Select(user => user.Result)), sim.Trace.Fingerprint());
         }
         catch (SimulationException error)

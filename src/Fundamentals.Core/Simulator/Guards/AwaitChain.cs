@@ -44,6 +44,12 @@ internal static class AwaitChain
         var path = PathBelow(task);
         if (AdviceFor(path[^1]) is not { } advice)
             return null;
+
+        // The delay may be deep inside a library, where the model's author wouldn't look for it.
+        var awaiter = path is [.., var machine, _] ? machine.GetType() : null;
+        var isNamed = advice == Escapes.RealDelay && awaiter?.Namespace?.Split('.')[0] is not (null or "Fundamentals");
+        if (isNamed)
+            advice += $" The await is in {QueuedWork.NameOf(awaiter!)}.";
         return Escapes.AdviceForApiIn(path.ConvertAll(step => step.GetType())) ?? advice;
     }
 

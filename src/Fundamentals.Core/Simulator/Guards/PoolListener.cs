@@ -10,6 +10,7 @@ internal sealed class PoolListener : EventListener
     private const EventKeywords ThreadTransfers = (EventKeywords)0x10;
     private const int WorkQueued = 30;
     private const int TimerStarted = 150;
+    private const int DueTimeIndex = 4;
 
     private static readonly TimeSpan LongestStart = TimeSpan.FromSeconds(10);
     private static readonly Lazy<PoolListener> Shared = new(() => new PoolListener());
@@ -43,7 +44,7 @@ internal sealed class PoolListener : EventListener
         }
         else if (eventData.EventId == TimerStarted)
         {
-            RunGuard.Current?.Pool?.OnTimerStarted();
+            RunGuard.Current?.Pool?.OnTimerStarted(eventData.Payload?.ElementAtOrDefault(DueTimeIndex) as int? ?? 0);
         }
     }
 

@@ -19,11 +19,21 @@ internal sealed class PoolWatch(Simulation simulation)
     /// <summary>Gets whether the current step has queued any work or started a real timer, even a harmless one.</summary>
     public bool HasHeard { get; private set; }
 
+    public RealTimerWatch Timers { get; } = new(simulation);
+
     public void Enter() => _outerHold = EscapeHold.Follow(simulation);
 
     public void Exit() => EscapeHold.Follow(_outerHold);
 
-    public void OnTimerStarted() => HasHeard = true;
+    public void OnTimerStarted(int dueMs)
+    {
+        HasHeard = true;
+        var caller = simulation.CurrentService?.Name ?? simulation.Guard.UnderWay?.Client?.Name;
+
+        // A library suppresses the flow for a timer that belongs to no request, such as a periodic cleanup.
+        if (caller is not null && !ExecutionContext.IsFlowSuppressed())
+            Timers.OnStarted(caller, dueMs);
+    }
 
     public void OnWorkQueued()
     {

@@ -15,11 +15,8 @@ internal static class QueuedWork
     /// <summary>Returns what to write instead, or null if the work can't affect the run.</summary>
     public static string? AdviceFor(StackTrace stack)
     {
-        var methods = stack.GetFrames().Select(frame => frame.GetMethod()).OfType<MethodBase>()
-            .Where(method => method.DeclaringType is not null)
-            .SkipWhile(method => !IsInRuntime(method)).ToList();
-        var api = methods.TakeWhile(IsInRuntime).ToList();
-        if (methods.ElementAtOrDefault(api.Count)?.DeclaringType is not { } caller)
+        var (api, caller) = ApiAndCallerIn(stack);
+        if (caller is null)
             return null;
 
         var types = api.ConvertAll(method => method.DeclaringType!);
@@ -43,10 +40,23 @@ internal static class QueuedWork
         bool Calls(string name) => api.Exists(method => method.Name == name);
     }
 
-    private static bool IsInRuntime(MethodBase method) => BlockingCall.IsRuntimeType(method.DeclaringType!);
+    /// <summary>Finds the methods of .NET that raised an event, and the type that called them.</summary>
+    public static (List<MethodBase> Api, Type? Caller) ApiAndCallerIn(StackTrace stack)
+    {
+        var methods = stack.GetFrames().Select(frame => frame.GetMethod()).OfType<MethodBase>()
+            .Where(method => method.DeclaringType is not null)
+            .SkipWhile(method => !IsInRuntime(method)).ToList();
+        var api = methods.TakeWhile(IsInRuntime).ToList();
+        return (api, methods.ElementAtOrDefault(api.Count)?.DeclaringType);
+    }
 
-    private static bool IsHousekeeper(Type type) =>
+    /// <summary>Names the class around a lambda or async method, or returns null for a cell's code.</summary>
+    public static string? NameOf(Type type) => type.Namespace is null ? null : type.ToString().Split('+', '`')[0];
+
+    public static bool IsHousekeeper(Type type) =>
         Array.Exists(Housekeepers, name => type.Assembly.FullName!.StartsWith(name, StringComparison.Ordinal));
+
+    private static bool IsInRuntime(MethodBase method) => BlockingCall.IsRuntimeType(method.DeclaringType!);
 
     // Parallel.For and PLINQ return only when their work is done.
     private static bool WaitsForItsWork(Type type) =>

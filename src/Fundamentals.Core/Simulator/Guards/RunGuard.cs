@@ -38,6 +38,9 @@ internal sealed class RunGuard(Simulation simulation)
     /// <summary>Gets what notices work for the thread pool. It's null without services, and in the browser.</summary>
     public PoolWatch? Pool { get; private set; }
 
+    /// <summary>Gets each source of real timers in this run's services and users, with how to settle it.</summary>
+    internal IReadOnlyList<string> RealTimers => Pool?.Timers.Sources ?? [];
+
     /// <summary>Gets the messages that are watched for changes, or null once one has changed.</summary>
     public SentMessages? Sent { get; private set; } = new();
 
@@ -167,6 +170,7 @@ internal sealed class RunGuard(Simulation simulation)
         if (Sent?.IsDueAtPause() == true)
             WarnOfSharedBodies();
         ThrowIfFailed();
+        WarnOfRealTimers();
     }
 
     /// <summary>Reports the same, and any client that hasn't finished.</summary>
@@ -176,6 +180,7 @@ internal sealed class RunGuard(Simulation simulation)
         WarnOfSharedBodies();
         var waiting = simulation.Clients.Where(client => !client.IsFinished).ToList();
         ThrowIfFailed();
+        WarnOfRealTimers();
         if (waiting.Count > 0)
             throw Diagnosis.OfWaiting(waiting);
     }
@@ -192,6 +197,16 @@ internal sealed class RunGuard(Simulation simulation)
         {
             _isPausing = false;
         }
+    }
+
+    // A search reports them once, in its verdict.
+    private void WarnOfRealTimers()
+    {
+        if (simulation.IsUnwatched)
+            return;
+        foreach (var source in RealTimers)
+            Warnings.Add(cause: source, message: source);
+        Warnings.Flush();
     }
 
     private void WarnOfSharedBodies()
