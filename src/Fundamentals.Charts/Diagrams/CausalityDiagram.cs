@@ -126,7 +126,8 @@ public static class CausalityDiagram
             var to = new Spot(from.X + 14, from.Y + (Math.Sign(rows) * (Math.Abs(rows) > 1 ? 40 : 22)));
             _canvas.Line(from, to, Hue.Fault.Line, 1.8);
             _canvas.Cross(to, 5, Hue.Fault.Line, 2.5);
-            _canvas.Text(to with { X = to.X + 10 }, "lost", Font.Value, Hue.Fault.Line);
+            var fate = lost.IsRefusedByFault || lost.IsReplaced ? $"{lost.Dropped}" : "lost";
+            _canvas.Text(to with { X = to.X + 10 }, fate, Font.Value, Hue.Fault.Line);
         }
 
         public Diagram Finish(

@@ -24,6 +24,7 @@ internal static class FaultMarks
             FaultKind.Pause => "m3-4v8m3-8v8m6-4",
             FaultKind.Slow => "q3-6 6 0t6 0",
             FaultKind.Skew or FaultKind.Drift => "h6v4m0-4h6",
+            FaultKind.Error => "m3-3l6 6m0-6l-6 6m9-3",
             _ => "m0-2h7m-7 4h7m5-2",
         };
         var tiles = string.Concat(Enumerable.Repeat(tile, Math.Max(1, (int)Math.Round(strip.Width / TileWidth))));

@@ -1,5 +1,6 @@
 using System.Globalization;
 using Fundamentals.Faults;
+using Fundamentals.Histories;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Charts.Diagrams;
@@ -30,13 +31,16 @@ internal static class Words
     /// <summary>Gives what messages of one kind share: a word, an HTTP method and path, or else a type.</summary>
     public static object KindOf(object body) => body is string or INamedBody ? Fault.NameOf(body) : body.GetType();
 
-    // A record prints a collection as the name of its type, and null as nothing at all.
-    public static string Body(Message message) => Text(
-        message.Body is not (string or ILabeled) && Message.LabelOf(message.Body) is var label
-        && (label.Contains("[]", StringComparison.Ordinal) || label.Contains('`')
-            || label.Contains("= ,", StringComparison.Ordinal) || label.Contains("=  }", StringComparison.Ordinal))
-            ? BodyText.Cut(MessageText.Brief(message.Body))
-            : BodyText.Short(message.Body));
+    public static string Body(Message message) => Text(message.Body switch
+    {
+        Refusal { InjectedBy: { } fault } => Error(fault),
+        not (string or ILabeled) when HidesValues(Message.LabelOf(message.Body)) =>
+            BodyText.Cut(MessageText.Brief(message.Body)),
+        _ => BodyText.Short(message.Body),
+    });
+
+    /// <summary>Names a fault's error so that it doesn't pass for the callee's own response.</summary>
+    public static string Error(Fault fault) => fault.HttpStatus is { } status ? $"injected {status}" : "injected error";
 
     /// <summary>Writes a time in milliseconds, or from ten seconds on in the one or two units that suit it.</summary>
     public static string Time(TimeSpan time) => time.TotalSeconds switch
@@ -92,6 +96,7 @@ internal static class Words
         FaultKind.Skew => $"clock {Offset(fault)}",
         FaultKind.Drift => "clock drifts",
         FaultKind.Slow => "slow",
+        FaultKind.Error => "calls refused",
         _ => "duplicates",
     };
 
@@ -129,9 +134,15 @@ internal static class Words
             FaultKind.Skew => $"{nodes}'s clock jumps {Offset(fault)}.",
             FaultKind.Drift => $"{nodes}'s clock starts to run too {(fault.Rate > 0 ? "fast" : "slowly")}.",
             FaultKind.Slow => $"Messages to and from {nodes} take {Numbers.Plain(fault.Factor)} times as long.",
+            FaultKind.Error => $"Calls to {nodes} are refused with an {Error(fault)}.",
             _ => $"The network starts to duplicate {nodes}'s messages.",
         };
     }
+
+    // A record prints a collection as the name of its type, and null as nothing at all.
+    private static bool HidesValues(string label) =>
+        label.Contains("[]", StringComparison.Ordinal) || label.Contains('`')
+        || label.Contains("= ,", StringComparison.Ordinal) || label.Contains("=  }", StringComparison.Ordinal);
 
     private static string Offset(Fault skew) =>
         $"{Time(skew.Offset.Duration())} {(skew.Offset < TimeSpan.Zero ? "back" : "ahead")}";

@@ -15,7 +15,8 @@ public sealed record Flight(Message Message, TraceEvent Sent, TraceEvent? End, b
     public Dropped? Dropped => End?.Detail as Dropped;
 
     /// <summary>Gets whether the message reached its receiver, even if it was dropped there.</summary>
-    public bool ReachedReceiver => Arrived || Dropped?.Reason is DropReason.Down or DropReason.Late or DropReason.Unexpected;
+    public bool ReachedReceiver => Arrived
+        || Dropped?.Reason is DropReason.Down or DropReason.Late or DropReason.Unexpected or DropReason.Refused;
 
     /// <summary>Gets the time from sending to delivery or drop, or null if the message is still in flight.</summary>
     public TimeSpan? Duration => End?.At - Sent.At;

@@ -50,7 +50,8 @@ public static class ShiViz
     private static bool BelongsToProcess(TraceEvent traceEvent) => traceEvent.Node.Length > 0 && traceEvent.Kind switch
     {
         TraceKind.Duplicate or TraceKind.Corrupt => false,
-        TraceKind.Drop => traceEvent.Detail is Dropped { Reason: DropReason.Late or DropReason.Unexpected },
+        TraceKind.Drop =>
+            traceEvent.Detail is Dropped { Reason: DropReason.Late or DropReason.Unexpected or DropReason.Refused },
         _ => true,
     };
 

@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using Fundamentals.Networking;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations;
@@ -24,7 +25,9 @@ internal sealed class MessageSpans(Simulation simulation, Func<string, ActivityC
         span.SetStartTime((simulation.Options.Start + sending.At).UtcDateTime);
         span.SetCustomProperty(VirtualTimeProcessor.End, (simulation.Options.Start + arrival.At).UtcDateTime);
         span.SetTag("from", message.From).SetTag("to", message.To).SetTag("message", message.Id).SetTag("body", message.Body.ToString());
-        if (arrival.Kind == TraceKind.Drop)
+        if (arrival.Detail is Dropped { Reason: DropReason.Refused or DropReason.ReplacedByError })
+            span.SetStatus(ActivityStatusCode.Error, $"{arrival.Detail}");
+        else if (arrival.Kind == TraceKind.Drop)
             span.SetStatus(ActivityStatusCode.Error, $"lost: {arrival.Detail}");
         else
             _ofDelivery[arrival.Id] = span.Context;

@@ -48,6 +48,21 @@ public sealed class HttpRoutesTests
         Assert.Equal("Ann gets an error", _sim.Outcome);
     }
 
+    [Theory]
+    [InlineData(503, "returns an injected 503")]
+    [InlineData(null, "fails with an injected HttpRequestException")]
+    public void PeriodOfErrors_InTheLog_HasWhatTheClientGot(int? status, string expected)
+    {
+        var log = RunLog.Record(_sim);
+        _sim.AddUser("Ann", ann => ann.Http().GetStringAsync("http://orders/orders/7"));
+        _sim.Faults.Refuse("orders", status);
+
+        _sim.Run();
+
+        Assert.Equal("Ann gets an error", _sim.Outcome);
+        Assert.Contains(expected, $"{log}");
+    }
+
     [Fact]
     public void ServerError_DoesNotCountAsServingTheUser()
     {

@@ -68,7 +68,7 @@ internal sealed class FailureFindings
         var race = _run.Trace.Nodes.Contains(harm.Node) ? races.Find() : FindOverwrite();
         var firstTime = _run.Harm is { Marks.Count: > 1 } ? null : races.FirstTime();
         Finding?[] order = race ?? races.MissedNews() ?? (firstTime is null ? [] : [firstTime]);
-        return [reactions.WrongClock(), .. order, .. TimeoutsOf(reactions)];
+        return [reactions.WrongClock(), .. order, .. FailedCallsOf(reactions)];
     }
 
     private List<Finding?> LinksFromFaults()
@@ -76,11 +76,11 @@ internal sealed class FailureFindings
         var reactions = new Reactions(_run, causes: []);
         Finding?[]? results = FindOverwrite();
         results ??= [reactions.ChangedResponse(_struck), FindUndelivered()];
-        return [reactions.WrongClock(), .. results, .. TimeoutsOf(reactions)];
+        return [reactions.WrongClock(), .. results, .. FailedCallsOf(reactions)];
     }
 
-    private IEnumerable<Finding> TimeoutsOf(Reactions reactions) =>
-        reactions.Timeouts(_struck).Take(Math.Max(1, _faults.Count));
+    private IEnumerable<Finding> FailedCallsOf(Reactions reactions) =>
+        reactions.FailedCalls(_struck).Take(Math.Max(1, _faults.Count));
 
     // This says how a node came by its last value. Nothing shows that the value is wrong, so it isn't red.
     private Finding[]? FindOverwrite()

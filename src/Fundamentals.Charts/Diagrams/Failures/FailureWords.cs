@@ -28,6 +28,8 @@ internal static class FailureWords
             return run.Handling(flight!);
         var action = step.Kind switch
         {
+            TraceKind.Deliver when flight is { InjectedBy: { } fault } =>
+                $"gets an {Words.Error(fault)} for {Quote(run.Traffic.RequestOf(flight)!)}",
             TraceKind.Deliver => $"gets {Quote(flight!)} from {flight!.Sender}",
             TraceKind.Timeout => $"stops waiting for {Words.Name(step.Message!.To)}",
             _ => $"runs its {Value($"{step.Detail}")} timer",
@@ -57,7 +59,8 @@ internal static class FailureWords
     /// <summary>Gives the label of a message's arrow.</summary>
     public static string Label(this Traffic traffic, Flight flight, bool namesRequest)
     {
-        if (namesRequest && traffic.RequestOf(flight) is { } request)
+        // The error beside a replaced response names the request already.
+        if (namesRequest && !flight.IsReplaced && traffic.RequestOf(flight) is { } request)
         {
             var named = $"{request.Name} → {Body(flight)}";
             if (named.Length <= Words.MaxValue)
@@ -78,7 +81,7 @@ internal static class FailureWords
 
     private static string Body(Flight flight) => Words.Text(flight.Message.Body switch
     {
-        Refusal { IsFromService: true } refusal =>
+        Refusal { IsFromService: true, InjectedBy: null } refusal =>
             refusal.Reason.Length <= MaxReason ? $"error: {refusal.Reason}" : "error",
         bool => flight.Name,
         DateTimeOffset time => TimeOfDay(time),

@@ -37,10 +37,15 @@ internal sealed class FaultFindings(FailedRun run)
         {
             FaultKind.Delay => $"is delayed by {Code.Words(fault.Delay)}",
             FaultKind.Duplicate => "is duplicated",
+            FaultKind.Error => FateOfError(_traffic.FlightOf(sent)!),
             _ => "is lost",
         };
         return new(sent, $"Fault: {_traffic.Describe(flight)} {fate}.", flight);
     }
+
+    // Another fault can drop or hold the message before the error strikes it.
+    private string FateOfError(Flight flight) =>
+        Incident.FateOf(flight, run.Trace) ?? (flight.End is null ? "will be refused when it arrives" : "is lost");
 
     private Finding Explain(TraceEvent begin)
     {
@@ -49,10 +54,19 @@ internal sealed class FaultFindings(FailedRun run)
             return ExplainCrash(begin);
         if (fault.Kind is FaultKind.Skew && begin.At == TimeSpan.Zero)
             return new(begin, $"Fault: {Words.Name(fault.Nodes[0])}'s clock is {ClockError(fault.Offset)}.");
+        if (fault.Kind is FaultKind.Error)
+            return ExplainRefusals(begin, fault);
         var sides = Barriers.WithClients(fault, run.Trace);
         var cut = _traffic.All.Where(flight => flight.Dropped?.Reason is DropReason.Cut)
             .FirstOrDefault(flight => flight.Arrival.Id > begin.Id && Barriers.Separates(sides, flight.Message));
         return new(begin, $"Fault: {Incident.Describe(begin, run.Trace)}", cut);
+    }
+
+    private Finding ExplainRefusals(TraceEvent begin, Fault fault)
+    {
+        var first = _traffic.All.Find(flight =>
+            flight.IsRefusedByFault && flight.Sent.Id > begin.Id && _traffic.ErrorFor(flight)?.InjectedBy == fault);
+        return new(begin, $"Fault: {Incident.Describe(begin, run.Trace)}", first);
     }
 
     private Finding ExplainCrash(TraceEvent crash)

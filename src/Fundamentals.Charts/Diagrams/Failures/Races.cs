@@ -25,7 +25,7 @@ internal sealed class Races(FailedRun run, TraceEvent step, List<Flight> struck)
             where _traffic.HasArrived(request) && !_traffic.IsResponse(request)
             let missing = _traffic.All.FindLast(flight => IsMissingAt(flight, request.Arrival) && IsHeldUp(flight))
             where missing is not null
-            orderby _traffic.AnswerTo(request) is { } answer && IsOnPath(answer) descending
+            orderby _traffic.AnswerTo(request) is { } answer && IsOnPath(answer) && IsRead(answer) descending
             select ExplainMissed(request, missing);
         return findings.FirstOrDefault();
     }
@@ -53,7 +53,7 @@ internal sealed class Races(FailedRun run, TraceEvent step, List<Flight> struck)
     // A change on another node may have nothing to do with the write, so only the node that it goes back to counts.
     private Finding[]? OutdatedRead(Flight write)
     {
-        var latestReads = _path.Where(flight => flight.Message.From == step.Node && _traffic.IsRead(flight))
+        var latestReads = _path.Where(flight => flight.Message.From == step.Node && IsRead(flight))
             .DistinctBy(read => _traffic.RequestOf(read)?.Content);
         foreach (var read in latestReads)
         {
@@ -77,6 +77,15 @@ internal sealed class Races(FailedRun run, TraceEvent step, List<Flight> struck)
         if (newer is null || firstAttempt.ArrivesBefore(newer.Arrival))
             return null;
         return [new(newer.Arrival, $"{Quote(newer)} overtakes the older {Quote(late)}.")];
+    }
+
+    // A repeated write changes nothing either, so a request is a read only if none of its kind is known to write.
+    private bool IsRead(Flight answer)
+    {
+        var kind = _traffic.RequestOf(answer)?.Name;
+        var alike = _traffic.HandledBy(answer.Message.From).Where(request => request.Name == kind);
+        return _traffic.IsAnswer(answer)
+            && !alike.Any(request => request == _handled || _traffic.ChangesReceiver(request));
     }
 
     private List<Flight> OtherWrites() =>

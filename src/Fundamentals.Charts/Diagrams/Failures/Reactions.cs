@@ -11,12 +11,16 @@ internal sealed class Reactions(FailedRun run, List<TraceEvent> causes)
 {
     private readonly Traffic _traffic = run.Traffic;
 
-    /// <summary>Explains a timeout for each caller: one that led to the harm, or whose call a fault struck.</summary>
-    public IEnumerable<Finding> Timeouts(List<Flight> struck)
+    /// <summary>Explains a failed call for each caller: one that led to the harm, or that a fault struck.</summary>
+    public IEnumerable<Finding> FailedCalls(List<Flight> struck)
     {
         var ofStruck = struck.SelectMany(flight => run.EffectsOf((_traffic.RequestOf(flight) ?? flight).Sent));
-        var timeouts = causes.Concat(ofStruck).Where(happened => happened.Kind is TraceKind.Timeout);
-        return timeouts.DistinctBy(timeout => timeout.Node).Select(ExplainTimeout).OfType<Finding>();
+        var errors = struck.Select(_traffic.ErrorFor).OfType<Flight>().Where(_traffic.HasArrived);
+        return causes.Concat(ofStruck).Concat(errors.Select(error => error.Arrival))
+            .Where(happened => happened.Kind is TraceKind.Timeout || IsInjectedError(happened))
+            .DistinctBy(end => end.Node)
+            .Select(end => end.Kind is TraceKind.Timeout ? ExplainTimeout(end) : ExplainError(end))
+            .OfType<Finding>();
     }
 
     /// <summary>Finds a call whose response a fault struck, and whose retry gets a different one.</summary>
@@ -29,6 +33,8 @@ internal sealed class Reactions(FailedRun run, List<TraceEvent> causes)
                 flight.Sent.Id > request.Sent.Id && flight.Content == request.Content);
             var second = retry is null ? null : _traffic.ResponseTo(retry);
             if (first is null || second is null || !_traffic.HasArrived(second) || first.Text == second.Text)
+                continue;
+            if (second.InjectedBy is not null)
                 continue;
             return new(second.Sent, $"This time, {second.Sender} answers {Quote(request)} with {Quote(second)}.");
         }
@@ -52,26 +58,38 @@ internal sealed class Reactions(FailedRun run, List<TraceEvent> causes)
         return new(step, result is null ? $"{text}." : $"{text}, and {result}.", next);
     }
 
+    private static string Then(Flight request, Flight? next) => next switch
+    {
+        null => "",
+        _ when next.Content == request.Content => ", and sends it again",
+        _ when next.Text == request.Text => $", and sends it to {next.Receiver}",
+        _ => $", and sends {Quote(next)} to {next.Receiver}",
+    };
+
+    private bool IsInjectedError(TraceEvent happened) =>
+        happened.Kind is TraceKind.Deliver && _traffic.FlightOf(happened)?.InjectedBy is not null;
+
+    private Finding? ExplainError(TraceEvent arrival)
+    {
+        if (_traffic.RequestOf(_traffic.FlightOf(arrival)!) is not { } request)
+            return null;
+        var next = NextAfter(request, arrival);
+        return new(arrival, $"{run.Doing(arrival)}{Then(request, next)}.", next);
+    }
+
     private Finding? ExplainTimeout(TraceEvent timeout)
     {
         if (_traffic.FlightOf(timeout) is not { } request)
             return null;
         var although = request.ArrivesBefore(timeout) ? $", although {request.Receiver} got it" : "";
-        var next = run.SentBy(timeout).FirstOrDefault(flight => !_traffic.IsResponse(flight))
-            ?? RetryOf(request, timeout);
+        var next = NextAfter(request, timeout);
         var isUsersLastWord = next is null && !run.Trace.Nodes.Contains(timeout.Node);
         if (isUsersLastWord && run.EffectsOf(timeout).Any(effect => effect.Detail is Client.TimesOut))
             return null;
         var isBesideTheHarm = causes.Count > 0 && !causes.Exists(cause => cause.Id == timeout.Id);
         if (isBesideTheHarm && next is null && although is "")
             return null;
-        var then = next switch
-        {
-            null => "",
-            _ when next.Content == request.Content => ", and sends it again",
-            _ when next.Text == request.Text => $", and sends it to {next.Receiver}",
-            _ => $", and sends {Quote(next)} to {next.Receiver}",
-        };
+        var then = Then(request, next);
         return new(timeout, $"{request.Sender} stops waiting for {Quote(request)}{although}{then}.", next);
     }
 
@@ -80,7 +98,10 @@ internal sealed class Reactions(FailedRun run, List<TraceEvent> causes)
         run.ChangeBy(step) is not null,
         run.SentBy(step).Any(flight => !_traffic.IsIdle(flight)));
 
-    private Flight? RetryOf(Flight request, TraceEvent timeout) => _traffic.All.Find(flight =>
-        flight.Sent.Id > timeout.Id && !flight.IsUnsent
+    private Flight? NextAfter(Flight request, TraceEvent end) =>
+        run.SentBy(end).FirstOrDefault(flight => !_traffic.IsResponse(flight)) ?? RetryOf(request, end);
+
+    private Flight? RetryOf(Flight request, TraceEvent end) => _traffic.All.Find(flight =>
+        flight.Sent.Id > end.Id && !flight.IsUnsent
         && flight.Message.From == request.Message.From && flight.Text == request.Text);
 }

@@ -71,6 +71,8 @@ internal sealed class Relevance
             var partner = _traffic.RequestOf(flight) ?? _traffic.ResponseTo(flight);
             if (partner?.End?.Id <= _run.Events.Count)
                 yield return partner;
+            if (_traffic.ErrorFor(flight) is { } error)
+                yield return error;
         }
     }
 }

@@ -43,7 +43,7 @@ internal static class Callouts
     public static List<Callout> Of(Scene scene)
     {
         var hops = scene.Hops.Where(hop => (hop.IsEmphasized || hop.IsNotable) && scene.Ends(hop))
-            .GroupBy(hop => hop is { IsLost: true, IsLate: false, Why: null, Incident: null }
+            .GroupBy(hop => hop is { IsLost: true, IsLate: false, Flight.IsReplaced: false, Why: null, Incident: null }
                 ? $"{hop.Sent.Ticks} {hop.Message.From} {hop.Label}" : $"{hop.Flight.Sent.Id}")
             .Select(same => same.Skip(1).Any() ? ExplainLostBroadcast([.. same]) : Explain(same.First(), scene));
         var remarks = scene.Remarks.Where(remark => remark.Why is not null || remark.Change is not null)
@@ -175,7 +175,9 @@ internal static class Callouts
         if (hop.Why is { } why)
             return Tell(hop, scene.Ends(hop) ? hop.Ended : hop.Sent, why);
         var (from, to) = (Words.Name(hop.Message.From), Words.Name(hop.Message.To));
-        var message = $"{Type(hop)} from {from}";
+        var message = hop.Flight.InjectedBy is { } fault
+            ? $"an {Words.Error(fault)} for its call to {from}"
+            : $"{Type(hop)} from {from}";
         if (hop.Change is not null)
             return ExplainChange(hop, hop.Ended, to, $"receives {message}", hop.Change, scene);
         var still = scene.Holdings.At(hop.Message.To, hop.Ended) switch
@@ -188,6 +190,9 @@ internal static class Callouts
         var given = hop.Label.EndsWith('…') ? hop.Carries?.Label ?? hop.Label : hop.Label;
         var text = hop switch
         {
+            { Flight.IsRefusedByFault: true } => $"A fault refuses {message}, so {to} doesn't handle it.",
+            { Flight.IsReplaced: true } => $"A fault replaces {message} with an error.",
+            { Flight.InjectedBy: not null, IsLost: true } => $"{to} misses {message}.",
             { Refusal: { } words } when words.StartsWith(Hop.Ignored, StringComparison.Ordinal) =>
                 $"{to} ignores {message}.",
             { Refusal: not null } => $"{to} refuses {message}.",

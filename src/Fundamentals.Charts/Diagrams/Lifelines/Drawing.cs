@@ -126,8 +126,10 @@ internal sealed class Drawing(Scene scene, Layout layout)
         {
             _canvas.Arrow(from, to, ink, thickness);
             var y = to.Y + (2.5 * Math.Sign(to.Y - from.Y));
-            if (hop.Refusal is not null)
-                _canvas.Line(new(to.X - 12, y), new(to.X + 12, y), Ink.Text, 5);
+            if (hop.IsRoutine && hop.Flight.IsRefusedByFault)
+                _canvas.Line(new(to.X - 5, y), new(to.X + 5, y), ink, 2);
+            else if (hop.Refusal is not null)
+                _canvas.Line(new(to.X - 12, y), new(to.X + 12, y), hop.RefusalInk, 5);
         }
     }
 

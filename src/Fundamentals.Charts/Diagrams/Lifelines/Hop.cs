@@ -55,7 +55,7 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
     /// <summary>Gets a value indicating whether it's lost without news, and its caller didn't wait for it.</summary>
     public bool IsSpare { get; init; }
 
-    /// <summary>Gets the words at its crossbar, if the receiver refused or ignored it.</summary>
+    /// <summary>Gets the words at its crossbar, if it was refused or ignored.</summary>
     public string? Refusal { get; init; }
 
     /// <summary>Gets the replica's value that it returns to a client, or that it fails to pass on.</summary>
@@ -85,12 +85,22 @@ internal sealed record Hop(Flight Flight, (Holding Before, Holding After)? Chang
 
     public TimeSpan Ended { get; } = Flight.End?.At ?? Flight.Sent.At;
 
-    public bool IsLost { get; } = Flight.Dropped is not null;
+    public bool IsLost { get; } = Flight.Dropped is not null && !Flight.IsRefusedByFault;
 
     /// <summary>Gets a value indicating whether it was dropped only because its client had stopped waiting.</summary>
     public bool IsLate => Flight.Dropped?.Reason is DropReason.Late;
 
-    public string Fate => IsLate ? " (too late)" : IsLost ? " (lost)" : Flight.IsCopy ? " (duplicate)" : "";
+    public string Fate => this switch
+    {
+        { IsLate: true } => " (too late)",
+        { Flight.IsReplaced: true } => " (replaced)",
+        { IsLost: true } => " (lost)",
+        { Flight.IsCopy: true } => " (duplicate)",
+        _ => "",
+    };
+
+    /// <summary>Gets the color of its crossbar, which is red if a fault and not the receiver refused it.</summary>
+    public Ink RefusalInk => Flight.IsRefusedByFault ? Hue.Fault.Line : Ink.Text;
 
     public Hue Hue => Why is { IsHarm: true } ? Hue.Fault
         : Change?.After.Hue is { } hue && hue != Hue.Empty ? hue : Carries?.Hue ?? Hue.Neutral;

@@ -52,7 +52,7 @@ internal sealed class HopClassifier(
             IsNoise = isRoutine && options.Routine is null && !options.ToScale && IsNoise(flight),
             IsSpare = flight.Dropped is not null && message.Request > 0
                 && !(carries && IsBetweenNodes(flight)) && !effects.IsAwaited(message),
-            Refusal = refusal,
+            Refusal = flight.IsRefusedByFault ? "refused" : refusal,
             Carries = carries ? held : null,
             HasNoEffect = change is null && IsCommand(flight),
             Why = why,

@@ -184,7 +184,7 @@ internal sealed class Layout
         var isRepeat = Captions.Exists(caption =>
             caption.Subject is Flight other && other.Sent.At == hop.Sent && caption.Lines[0] == hop.Refusal);
         var (arrow, search) = (Rows.PathOf(hop), NewSearch(isRepeat ? 0 : Far));
-        var label = new Caption(hop.Flight, [hop.Refusal!], Font.Value, Ink.Text);
+        var label = new Caption(hop.Flight, [hop.Refusal!], Font.Value, hop.RefusalInk);
         var y = arrow.To.Y + (5 * Math.Sign(arrow.From.Y - arrow.To.Y));
         search.Beside(label, Geometry.Around(arrow.To with { Y = y }, 22, 0), 0);
         search.Along(label, arrow, 1, 10);

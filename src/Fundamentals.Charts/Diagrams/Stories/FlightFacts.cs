@@ -1,4 +1,6 @@
 using Fundamentals.Faults;
+using Fundamentals.Histories;
+using Fundamentals.Networking;
 using Fundamentals.Simulator;
 using Fundamentals.Tracing;
 
@@ -26,6 +28,15 @@ internal static class FlightFacts
 
         /// <summary>Gets a value indicating whether its sender crashed before it left.</summary>
         public bool IsUnsent => flight.Dropped?.Rule == FaultInjector.SenderCrashed;
+
+        /// <summary>Gets a value indicating whether it's a request that a fault kept from its handler.</summary>
+        public bool IsRefusedByFault => flight.Dropped?.Reason is DropReason.Refused;
+
+        /// <summary>Gets a value indicating whether it's a response that a fault replaced with an error.</summary>
+        public bool IsReplaced => flight.Dropped?.Reason is DropReason.ReplacedByError;
+
+        /// <summary>Gets the fault that sent this error in its sender's place, or null for any other message.</summary>
+        public Fault? InjectedBy => (flight.Message.Body as Refusal)?.InjectedBy;
 
         public bool ArrivesBefore(TraceEvent happened) => flight.Arrived && flight.Arrival.Id < happened.Id;
     }

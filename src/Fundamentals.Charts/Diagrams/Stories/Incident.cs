@@ -149,6 +149,10 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
         {
             (_, { Kind: FaultKind.Crash }) => NeverSent,
             (_, { Kind: FaultKind.Delay } delay) => $"arrives {Code.Words(delay.Delay)} late",
+            ({ IsRefusedByFault: true }, { Kind: FaultKind.Error } error) =>
+                $"is refused with an {Words.Error(error)}, and has no effect",
+            ({ IsReplaced: true }, { } error) =>
+                $"is replaced by an {Words.Error(error)}, after {flight.Sender} has handled the request",
             ({ IsCopy: true }, _) => flight.ReachedReceiver ? "arrives twice" : "is duplicated",
             ({ IsDamaged: true }, _) => "is altered on its way",
             _ => IsLoss(flight.End) ? "is lost" : null,

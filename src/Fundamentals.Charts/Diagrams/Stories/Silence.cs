@@ -49,6 +49,8 @@ internal static class Silence
         {
             (DropReason.Down, _) => $"the call goes to {server}, which is down",
             (DropReason.Cut, _) => $"a partition blocks the call to {server}",
+            (DropReason.Refused, _) or (_, DropReason.ReplacedByError) =>
+                $"the call to {server} fails with an injected error, which doesn't arrive in time",
             (not null, _) => $"the call to {server} is lost",
             (_, DropReason.Cut) => $"a partition blocks {server}'s response",
             (_, not (null or DropReason.Late)) => $"{server}'s response is lost",

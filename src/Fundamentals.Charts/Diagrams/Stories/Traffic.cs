@@ -10,9 +10,6 @@ internal sealed class Traffic
     // An exchange that takes place more often than this, and changes nothing, is a poll or a heartbeat.
     private const int MaxRepeats = 2;
 
-    // What a handler that returns nothing responds with.
-    private const string Acknowledgment = "OK";
-
     private readonly Trace _trace;
     private readonly long _lastId;
     private readonly Dictionary<long, Flight> _byEvent = [];
@@ -48,6 +45,10 @@ internal sealed class Traffic
 
     public Flight? ResponseTo(Flight request) => _responses.GetValueOrDefault(request.Sent.Id);
 
+    /// <summary>Finds the error that a fault sent to the caller, for either message of a call.</summary>
+    public Flight? ErrorFor(Flight flight) =>
+        _calls[flight.Message.Request].FirstOrDefault(other => other.InjectedBy is not null);
+
     /// <summary>Finds the request that began a message's call, which may have been forwarded since.</summary>
     public Flight? CallOf(Flight flight) => _calls[flight.Message.Request].FirstOrDefault();
 
@@ -61,16 +62,16 @@ internal sealed class Traffic
 
     public bool IsResponse(Flight flight) => _requests.ContainsKey(flight.Sent.Id);
 
-    /// <summary>Finds the data that a request was answered with on arrival, if it changed nothing.</summary>
+    /// <summary>Finds what a request was answered with on arrival, if it changed nothing.</summary>
     public Flight? AnswerTo(Flight request) =>
-        ResponseTo(request) is { } response && IsRead(response) && response.Sent.Cause == request.Arrival.Id
+        ResponseTo(request) is { } response && IsAnswer(response) && response.Sent.Cause == request.Arrival.Id
             ? response
             : null;
 
-    /// <summary>Says whether a message returns data, rather than the result of a write or an error.</summary>
-    public bool IsRead(Flight flight)
+    /// <summary>Says whether a message answers a request that made no visible change, and is no error.</summary>
+    public bool IsAnswer(Flight flight)
     {
-        if (flight.Message.Body is Acknowledgment or Refusal || flight.IsUnsent)
+        if (flight.Message.Body is Refusal || flight.IsUnsent)
             return false;
 
         // A state machine's reply may have no request ID, so a message that goes straight back counts too.
@@ -120,7 +121,7 @@ internal sealed class Traffic
     private void Pair(Flight response, IEnumerable<Flight> call)
     {
         var handled = call.Where(flight => flight.Message.To == response.Message.From)
-            .Where(flight => flight.ArrivesBefore(response.Sent));
+            .Where(flight => (flight.Arrived || flight.IsRefusedByFault) && flight.Arrival.Id < response.Sent.Id);
         if (handled.MaxBy(flight => flight.Arrival.Id) is not { } request)
             return;
         _requests[response.Sent.Id] = request;

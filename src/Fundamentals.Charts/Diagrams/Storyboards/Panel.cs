@@ -93,6 +93,7 @@ internal sealed record Panel(TimeSpan At, string Heading, List<(string Name, Nod
     {
         FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Isolate => "The partition has healed.",
         FaultKind.Crash or FaultKind.Pause => $"{Words.Name(fault.Nodes[0])} is running again.",
+        FaultKind.Error => $"Calls to {Words.Name(fault.Nodes[0])} are no longer refused.",
         _ => $"A fault has ended: {Words.Label(fault)}.",
     };
 

@@ -68,7 +68,8 @@ internal sealed class CapturedVariables(LineBudget budget)
 
         public LogFact? TakeChange()
         {
-            var (oldText, oldItems) = (Text, _items);
+            var oldText = Text;
+            var oldItems = _items;
             Read();
             var change = oldItems is not null && _items is not null ? Compare(oldItems, _items) : null;
             change ??= Text == oldText ? null : $"= {Text}";

@@ -159,6 +159,8 @@ internal sealed class EventRecorder : IRunObserver
         (FaultKind.Pause, false) => "resumes",
         (FaultKind.Isolate, true) => "is cut off from the other nodes",
         (FaultKind.Isolate, false) => "is connected again",
+        (FaultKind.Error, true) => "a fault starts refusing the calls to it",
+        (FaultKind.Error, false) => "a fault stops refusing the calls to it",
         (FaultKind.Skew, true) =>
             $"its clock jumps {Code.Words(fault.Offset.Duration())} {(fault.Offset > TimeSpan.Zero ? "ahead" : "back")}",
         _ => $"{fault} {(begins ? "begins" : "ends")}",

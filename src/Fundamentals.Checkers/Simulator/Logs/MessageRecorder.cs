@@ -6,11 +6,19 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
     private readonly Dictionary<long, (int Row, Flow Flow)> _senders = [];
     private readonly Dictionary<long, Message> _requests = [];
     private readonly Dictionary<string, int> _handled = [];
+    private readonly HashSet<Fault> _shownErrors = [];
     private int _strikes;
     private (LogRow Row, CallWait Call)? _unanswered;
 
     public LogRow Send(Message message)
     {
+        // The node's code didn't send this, so it belongs to the row that has just told of the fault.
+        if (message.Body is Refusal { InjectedBy: not null } && rows.Open is { } struck)
+        {
+            _senders[message.Id] = (struck.Number, struck.Flow);
+            return struck;
+        }
+
         if (message.Request != 0)
             _requests.TryAdd(message.Request, message);
         var body = ValueText.Of(message.Body);
@@ -29,7 +37,8 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
         var isStateMachine = trace.Nodes.Contains(message.To) && !trace.IsService(message.To);
         if (IsResponse(message) && !isStateMachine)
             return null;
-        var number = _handled[message.To] = _handled.GetValueOrDefault(message.To) + 1;
+        var number = _handled.GetValueOrDefault(message.To) + 1;
+        _handled[message.To] = number;
         var label = isStateMachine ? "" : $"request {number}";
         var row = rows.Add(new Flow(message.To, label, cause: SenderOf(message)));
         row.Add(FactKind.Event, $"gets {ValueText.Of(message.Body)} from {message.From}");
@@ -50,8 +59,18 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
             return;
         }
 
+        if (end.Message!.Body is Refusal { InjectedBy: { } fault })
+        {
+            row.Add(FactKind.Fault, $"the call to {callee} {DescribeError(fault, call)}");
+            DescribeJourney(row, end);
+
+            // Only a period's first error stands out, so that its retries can collapse.
+            row.IsFault |= _shownErrors.Add(fault);
+            return;
+        }
+
         var isNamedInCode = row.Line?.Code.Contains($"\"{callee}\"", StringComparison.Ordinal) == true;
-        row.Add(FactKind.Event, $"gets {ValueText.Of(end.Message!.Body)}{(isNamedInCode ? "" : $" from {callee}")}");
+        row.Add(FactKind.Event, $"gets {ValueText.Of(end.Message.Body)}{(isNamedInCode ? "" : $" from {callee}")}");
         DescribeJourney(row, end);
     }
 
@@ -79,6 +98,8 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
             { Reason: DropReason.Cut } => "is lost in the partition",
             { Reason: DropReason.Down } => $"is lost, because {message.To} is down",
             { Reason: DropReason.Late } => "arrives after its call has ended",
+            { Reason: DropReason.Refused } => "is refused by a fault, so no handler runs",
+            { Reason: DropReason.ReplacedByError } => "is replaced by an injected error",
             { Reason: DropReason.Lost } or { Rule: "lost" } => "is lost",
             _ => $"is dropped ({dropped})",
         };
@@ -107,6 +128,16 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
             if (fault.Kind is FaultKind.Delay)
                 row?.Add(FactKind.Fault, $"{NounFor(sent.Message!)} is delayed by {Code.Words(fault.Delay)}");
         }
+    }
+
+    private static string DescribeError(Fault fault, CallWait call)
+    {
+        var isHttp = call.Request.Body is INamedBody;
+        var exception = isHttp ? "HttpRequestException" : nameof(UnavailableException);
+        var outcome = isHttp && fault.HttpStatus is { } status
+            ? $"returns an injected {status}"
+            : $"fails with an injected {exception}";
+        return fault.IsAfterEffect ? $"{outcome}, although the handler ran" : $"{outcome}, and has no effect";
     }
 
     private string NounFor(Message message) => IsResponse(message) ? "the response" : $"the message to {message.To}";

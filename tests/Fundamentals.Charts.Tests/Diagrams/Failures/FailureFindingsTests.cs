@@ -170,6 +170,34 @@ public sealed class FailureFindingsTests
         }
     }
 
+    [Fact]
+    public void Draw_AnotherWordForOk_ChangesOnlyThatWord()
+    {
+        var ok = Draw(sim => SaveTwice(sim, "OK")).Prose;
+        var saved = Draw(sim => SaveTwice(sim, "ok")).Prose;
+
+        Assert.Equal(ok, saved, ignoreCase: true);
+        Assert.DoesNotContain("After that answer", saved);
+
+        static void SaveTwice(Simulation sim, string acknowledgment)
+        {
+            var saves = 0;
+            sim.AddService("db", db => db.Map("save", () =>
+            {
+                saves++;
+                return acknowledgment;
+            }));
+            sim.AddUser("Ann", async ann =>
+            {
+                await ann.Call("db", "save");
+                await ann.Call("db", "save");
+            });
+            sim.AddUser("Bob", bob => bob.Call("db", "save"));
+            sim.Never("the disk is full", () => saves > 2);
+            sim.RunFor(1.Seconds);
+        }
+    }
+
     private static ScheduledFault AtStart(Fault fault) => new(fault, TimeSpan.Zero);
 
     private static SvgLayout Draw(Action<Simulation> design, params ScheduledFault[] faults)

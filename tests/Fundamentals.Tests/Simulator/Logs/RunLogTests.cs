@@ -17,6 +17,22 @@ public sealed class RunLogTests
         Assert.DoesNotContain("finishes", log);
     }
 
+    [Theory]
+    [InlineData(false, "no handler runs.*injected UnavailableException, and has no effect")]
+    [InlineData(true, "receipt 1.*is replaced.*injected UnavailableException, although the handler ran")]
+    public void Record_AnInjectedError_SaysWhatTheCallGotAndWhetherItWasHandled(bool isAfterEffect, string expected)
+    {
+        var sim = new Simulation(seed: 1);
+        var log = RunLog.Record(sim);
+        var fault = isAfterEffect ? Fault.FailResponse("Bank", "Shop") : Fault.RefuseRequest("Shop", "Bank");
+        sim.At(TimeSpan.Zero, () => sim.Faults.Begin(fault));
+
+        ChargeWithRetry(sim);
+
+        Assert.Matches($"(?s){expected}", $"{log}");
+        Assert.DoesNotMatch("lost|responds to Shop with an error", $"{log}");
+    }
+
     [Fact]
     public void Of_TheSameSearchTwice_ReplaysOnceAndChangesNoVerdict()
     {
