@@ -21,7 +21,7 @@ public sealed class PaymentTests
     {
         var search = Search(idempotencyKey: "order-7");
 
-        Assert.True(search.Failure is null, search.ToString());
+        search.AssertPassed();
     }
 
     private static FaultSearch Search(string? idempotencyKey) => FaultSearch.Run(sim =>

@@ -192,7 +192,7 @@ public sealed class FailureFindingsTests
                 await ann.Call("db", "save");
                 await ann.Call("db", "save");
             });
-            sim.AddUser("Bob", bob => bob.Call("db", "save"));
+            sim.AddUser("Bob", async bob => { await bob.Call("db", "save"); });
             sim.Never("the disk is full", () => saves > 2);
             sim.RunFor(1.Seconds);
         }

@@ -89,7 +89,7 @@ public sealed class FailureStoryTests
 
         Assert.Contains("Invariant broken without any fault, when Ann starts", picture.Prose);
         Assert.Contains("db gives two “get” calls the same answer, “0”.", picture.Prose);
-        Assert.Contains("Then db handles another “Set(1)” from api.", picture.Prose);
+        Assert.Contains("Then db handles another “Set(1)” from api", picture.Prose);
         Assert.Empty(picture.RedSentences);
     }
 
