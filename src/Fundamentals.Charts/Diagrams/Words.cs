@@ -40,7 +40,8 @@ internal static class Words
     });
 
     /// <summary>Names a fault's error so that it doesn't pass for the callee's own response.</summary>
-    public static string Error(Fault fault) => fault.HttpStatus is { } status ? $"injected {status}" : "injected error";
+    public static string Error(Fault fault) =>
+        fault.HttpStatus is { } status ? $"injected {status}" : "injected error";
 
     /// <summary>Writes a time in milliseconds, or from ten seconds on in the one or two units that suit it.</summary>
     public static string Time(TimeSpan time) => time.TotalSeconds switch

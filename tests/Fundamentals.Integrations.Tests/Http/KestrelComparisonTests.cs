@@ -12,7 +12,7 @@ using Microsoft.Extensions.DependencyInjection;
 
 namespace Fundamentals.Integrations.Tests.Http;
 
-/// <summary>One client sends a request twice, to Kestrel and to a service. Only the first attempt has a fault.</summary>
+/// <summary>A client sends a request twice, to Kestrel and to a service. Only the first has a fault.</summary>
 [Trait("Runs", "InCi")]
 public sealed class KestrelComparisonTests
 {

@@ -35,7 +35,7 @@ internal static class FlightFacts
         /// <summary>Gets a value indicating whether it's a response that a fault replaced with an error.</summary>
         public bool IsReplaced => flight.Dropped?.Reason is DropReason.ReplacedByError;
 
-        /// <summary>Gets the fault that sent this error in its sender's place, or null for any other message.</summary>
+        /// <summary>Gets the fault that sent this error in its sender's place, or else null.</summary>
         public Fault? InjectedBy => (flight.Message.Body as Refusal)?.InjectedBy;
 
         public bool ArrivesBefore(TraceEvent happened) => flight.Arrived && flight.Arrival.Id < happened.Id;
