@@ -12,10 +12,7 @@ namespace Chapters.Tests.Documents;
 /// <summary>The manual's listings and New Notebook's template. PackageTests builds some with the package.</summary>
 public sealed class ExampleTests
 {
-    private const string Xunit = """
-        class FactAttribute : Attribute;
-        static class Assert { public static void True(bool isTrue, string _) => Console.Write(isTrue ? "passes" : "fails"); }
-        """;
+    private const string Xunit = "class FactAttribute : Attribute;";
 
     private static readonly Listings Guide = Listings.ModelingGuide;
 

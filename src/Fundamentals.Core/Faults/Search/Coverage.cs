@@ -20,6 +20,9 @@ internal sealed class Coverage
     /// <summary>Gets how many runs had each exception, under a key such as "api throws FormatException".</summary>
     public Dictionary<string, int> Exceptions { get; } = [];
 
+    /// <summary>Gets a doubt for each source of real timers.</summary>
+    public SortedSet<string> RealTimers { get; } = new(StringComparer.Ordinal);
+
     public Endings Endings { get; } = new();
 
     /// <summary>Gets the run that had to wait longest for its goals after its end, or null if none had to.</summary>
@@ -50,6 +53,7 @@ internal sealed class Coverage
             AddNode(node, sim.Trace);
         AddClients(sim.Clients);
         Endings.Add(sim);
+        RealTimers.UnionWith(sim.Guard.RealTimers);
         if (sim.GoalWait?.Length > (SlowestRecovery?.Simulation.GoalWait?.Length ?? TimeSpan.MinValue))
             SlowestRecovery = trial;
     }

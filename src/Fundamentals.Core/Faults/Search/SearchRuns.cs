@@ -74,11 +74,14 @@ internal sealed class SearchRuns(
         cancellationToken.ThrowIfCancellationRequested();
         Thread.Sleep(0); // Lets a notebook's interrupt in, which short runs don't.
         var trial = Play(seed, schedule, prepare);
-        ModelChecks.RequireUnchangedMessages(trial.Simulation);
+        var sim = trial.Simulation;
+        ModelChecks.RequireUnchangedMessages(sim);
+        if (MayBackOffInRealTime(sim) && sim.Clients.Any(user => user.AdviceIfOutside is not null))
+            return trial with { Failure = null, Error = null };
 
         // A user may reach an unsupported await only after a fault, and the design isn't to blame for that.
         if (trial.Failure is not null)
-            ModelChecks.RequireClientsInside(trial.Simulation);
+            ModelChecks.RequireClientsInside(sim);
         return trial;
     }
 
@@ -94,6 +97,10 @@ internal sealed class SearchRuns(
             var failure = scenario(sim) ?? (sim.Violation is { } violation ? $"Invariant broken: {violation}." : null);
             return new(seed, schedule, sim, failure) { Printed = Printed };
         }
+        catch (SimulationException error) when (error.IsMistake && MayBackOffInRealTime(sim))
+        {
+            return new(seed, schedule, sim, Failure: null) { Printed = Printed };
+        }
         catch (Exception error) when (!EndsTheSearch(error))
         {
             var failure = $"{error.GetType().Name}: {error.Message}";
@@ -107,6 +114,10 @@ internal sealed class SearchRuns(
         if (_events >= EventsBetweenReports)
             System.Diagnostics.Trace.WriteLine(Invariant($"{verb} {Count:N0} runs"), "Progress");
     }
+
+    // A sound client may wait on a real timer after an error. That run can't be judged, so the timer is only a doubt.
+    private static bool MayBackOffInRealTime(Simulation sim) =>
+        sim.Faults.Errors is not null && sim.Guard.RealTimers.Count > 0;
 
     private static bool EndsTheSearch(Exception error) =>
         error is ThreadInterruptedException or OperationCanceledException or SimulationException { IsMistake: true };

@@ -39,7 +39,7 @@ internal sealed class RunGuard(Simulation simulation)
     public PoolWatch? Pool { get; private set; }
 
     /// <summary>Gets each source of real timers in this run's services and users, with how to settle it.</summary>
-    internal IReadOnlyList<string> RealTimers => Pool?.Timers.Sources ?? [];
+    public IReadOnlyList<string> RealTimers => Pool?.Timers.Sources ?? [];
 
     /// <summary>Gets the messages that are watched for changes, or null once one has changed.</summary>
     public SentMessages? Sent { get; private set; } = new();

@@ -65,6 +65,34 @@ public sealed class ErrorSearchTests
         Assert.Contains("AddUser", $"{search}");
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Run_ARealBackoffAfterAnError_IsADoubtThatNamesItsSource(bool isUser)
+    {
+        var search = Searches.Run(sim =>
+        {
+            var isDone = false;
+            sim.AddService("bank", bank => bank.Map("charge", () => { }));
+            if (isUser)
+                sim.AddUser("Ann", async ann => isDone = await ChargeOrSleep(ann));
+            else
+                sim.AddService("shop", shop => shop.OnStart(async () => isDone = await ChargeOrSleep(shop)));
+            sim.Eventually("the attempt ends", () => isDone);
+            sim.RunFor(10.Seconds);
+        });
+
+        Assert.Matches($"{nameof(ErrorSearchTests)} started a real timer", Assert.Single(search.Doubts));
+    }
+
+    private static async Task<bool> ChargeOrSleep(Caller caller)
+    {
+        var call = await Task.WhenAny(caller.Call("bank", "charge"));
+        if (call.Exception?.InnerException is UnavailableException)
+            await Task.Delay(1.Hours);
+        return true;
+    }
+
     private static Client Pay(Simulation sim, int attempts, Func<Exception, bool> isDeclined)
     {
         var isCharged = false;

@@ -11,7 +11,8 @@ internal sealed class DoubtFinder(SearchRuns runs, Simulation calm, bool returns
         return [.. search.Starts.Doubts, .. aboutTime.OfType<string>(), .. OfAnySearch()];
     }
 
-    public IEnumerable<string> OfAnySearch() => [.. AboutRules(), .. AboutClients(), .. AboutServices()];
+    public IEnumerable<string> OfAnySearch() =>
+        [.. Coverage.RealTimers, .. AboutRules(), .. AboutClients(), .. AboutServices()];
 
     // Only a wrong clock earns a run more than another whole length to meet its goals.
     private string? FindStall()
