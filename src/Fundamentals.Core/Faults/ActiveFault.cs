@@ -16,6 +16,9 @@ internal sealed class ActiveFault(FaultInjector injector, int number, Fault faul
     /// <summary>Gets or sets whether an aimed fault caused it, and so would cause it again in a replay.</summary>
     public bool IsConsequence { get; set; }
 
+    /// <summary>Gets or sets how many requests a period of errors has refused.</summary>
+    public int Refusals { get; set; }
+
     // Only a fault between groups needs these.
     private HashSet<string> Nodes => field ??= new(Fault.Nodes, StringComparer.Ordinal);
 

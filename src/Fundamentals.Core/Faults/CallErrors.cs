@@ -29,10 +29,16 @@ internal sealed class CallErrors(Simulation simulation)
 
     public void StrikeIfInPeriod(Link link, Message message)
     {
-        foreach (var period in Periods)
+        // Backwards, because a period that ends leaves the list.
+        for (var i = Periods.Count - 1; i >= 0; i--)
         {
-            if (period.Matches(FaultKind.Error, link.To) && CanStrike(period.Fault, link, message))
-                Strike(message, period.Fault);
+            var period = Periods[i];
+            if (!period.Matches(FaultKind.Error, link.To) || !CanStrike(period.Fault, link, message))
+                continue;
+            Strike(message, period.Fault);
+            period.Refusals++;
+            if (period.Refusals == period.Fault.MaxRequests)
+                period.Dispose();
         }
     }
 

@@ -12,9 +12,13 @@ public sealed partial record Fault
     /// <summary>Gets the status that an error has over HTTP, or null if the connection fails instead.</summary>
     internal int? HttpStatus { get; private init; }
 
+    /// <summary>Gets how many requests a period of errors refuses before it ends, or null for no limit.</summary>
+    internal int? MaxRequests { get; private init; }
+
     private string StatusText => HttpStatus is null ? "" : $" with a {HttpStatus}";
 
-    private string StatusCode => HttpStatus is null ? "" : $", status: {HttpStatus}";
+    private string ErrorArguments => (HttpStatus is null ? "" : $", status: {HttpStatus}")
+        + (MaxRequests is null ? "" : $", maxRequests: {MaxRequests}");
 
     /// <summary>
     /// Refuses one request of a user or service, so that it has no effect. After a round trip, the call throws an
@@ -43,8 +47,11 @@ public sealed partial record Fault
         RefuseRequest(from, to, message, number, status) with { IsAfterEffect = true };
 
     /// <inheritdoc cref="FaultInjector.Refuse"/>
-    public static Fault Refuse(string node, int? status = null) =>
-        new(FaultKind.Error, [node]) { HttpStatus = Checked(status) };
+    public static Fault Refuse(string node, int? status = null, int? maxRequests = null)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(maxRequests ?? 1, 1, nameof(maxRequests));
+        return new(FaultKind.Error, [node]) { HttpStatus = Checked(status), MaxRequests = maxRequests };
+    }
 
     private static int? Checked(int? status) => status is null or (>= LowestErrorStatus and <= HighestErrorStatus)
         ? status

@@ -128,7 +128,7 @@ public sealed partial record Fault
     public bool Equals(Fault? other) =>
         other is not null && Kind == other.Kind && Factor == other.Factor && Offset == other.Offset && Rate == other.Rate
         && Delay == other.Delay && Aim == other.Aim && LoseMemory == other.LoseMemory
-        && IsAfterEffect == other.IsAfterEffect && HttpStatus == other.HttpStatus
+        && IsAfterEffect == other.IsAfterEffect && HttpStatus == other.HttpStatus && MaxRequests == other.MaxRequests
         && Nodes.SequenceEqual(other.Nodes) && Others.SequenceEqual(other.Others);
 
     /// <inheritdoc/>
@@ -142,7 +142,7 @@ public sealed partial record Fault
         if (Kind is FaultKind.LateStart)
             return $"Fault.StartLate({Code.Of(Nodes[0])}, {Code.Of(Delay)})";
         if (Kind is FaultKind.Error)
-            return $"Fault.Refuse({Code.Of(Nodes[0])}{StatusCode})";
+            return $"Fault.Refuse({Code.Of(Nodes[0])}{ErrorArguments})";
         var arguments = Kind switch
         {
             FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Hold => $"{Code.Of(Nodes)}, {Code.Of(Others)}",
@@ -229,7 +229,7 @@ public sealed partial record Fault
         var link = $"{Code.Of(Nodes[0])}, {Code.Of(Others[0])}";
         var delay = Kind is FaultKind.Loss or FaultKind.Error ? "" : $", {Code.Of(Delay)}";
         var named = message is null ? "null" : Code.Of(message);
-        return $"Fault.{method}({link}{delay}, {named}, number: {number}{StatusCode})";
+        return $"Fault.{method}({link}{delay}, {named}, number: {number}{ErrorArguments})";
     }
 }
 

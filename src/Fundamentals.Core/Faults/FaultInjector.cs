@@ -171,8 +171,10 @@ public sealed partial class FaultInjector
     /// </summary>
     /// <param name="node">The node.</param>
     /// <param name="status">What an HttpClient gets, from 400 to 599. Default: a refused connection.</param>
-    /// <exception cref="ArgumentException">There is no such node, or the status is out of range.</exception>
-    public IDisposable Refuse(string node, int? status = null) => Begin(Fault.Refuse(node, status));
+    /// <param name="maxRequests">Ends the fault once it has refused this many. Default: no limit.</param>
+    /// <exception cref="ArgumentException">There is no such node, or a number is out of range.</exception>
+    public IDisposable Refuse(string node, int? status = null, int? maxRequests = null) =>
+        Begin(Fault.Refuse(node, status, maxRequests));
 
     /// <summary>Ends every active fault.</summary>
     public void EndAll() => EndAll(_active.Concat(_aimed));

@@ -6,6 +6,9 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
     private const int BadGateway = 502;
     private const int ServiceUnavailable = 503;
 
+    // A loop that retries without a delay would otherwise make millions of calls.
+    private const int MaxRefusals = 200;
+
     /// <summary>
     /// Gets a calling client that isn't a user, or null. Any exception ends its script, which has to expect only
     /// timeouts, and any service may pass an error on to it.
@@ -45,7 +48,7 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
     /// <summary>Refuses a request and its retries, along with every other call to that node.</summary>
     public IEnumerable<ScheduledFault> PeriodsOfErrors(Target request, TimeSpan length) =>
         from status in request.IsResponse ? [] : StatusesFor(request)
-        select new ScheduledFault(Fault.Refuse(request.Receiver, status), request.At, length);
+        select new ScheduledFault(Fault.Refuse(request.Receiver, status, MaxRefusals), request.At, length);
 
     // An HttpClient throws for a broken connection but not for a bad status, so those take different paths.
     private int?[] StatusesFor(Target target)

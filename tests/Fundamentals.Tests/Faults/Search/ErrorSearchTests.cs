@@ -37,8 +37,15 @@ public sealed class ErrorSearchTests
             sim.Never("Ann is declined", () => ann.Result == "is declined");
         });
 
-        Assert.Equal(Fault.Refuse("bank"), Assert.Single(search.Schedule.Faults).Fault);
+        Assert.Equal(Fault.Refuse("bank", maxRequests: 200), Assert.Single(search.Schedule.Faults).Fault);
     }
+
+    [Fact]
+    public void Run_EndlessRetriesWithoutDelayOrLatency_Pass() => Searches.Run(sim =>
+    {
+        sim.Network.Options = new() { Latency = TimeSpan.Zero };
+        Pay(sim, attempts: int.MaxValue, isDeclined: _ => true);
+    }).AssertPassed();
 
     [Fact]
     public void Run_APlainClientThatCatchesOnlyTimeouts_GetsNoErrors()
