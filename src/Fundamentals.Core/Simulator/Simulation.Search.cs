@@ -79,7 +79,8 @@ public sealed partial class Simulation
         // A service with an endless loop never rests.
         if (!hasRested)
             RunOn(grace, () => rules.IsWaitingForGoal);
-        GoalWait = (goal, (metAt ?? Now) - TimeScale.Max(start, Faults.EndOfRecovery()));
+        if (metAt is { } end)
+            GoalWait = (goal, end - TimeScale.Max(start, Faults.EndOfRecovery()));
     }
 
     private void RunOvertime()

@@ -58,7 +58,8 @@ internal sealed class FailureFindings
             ? flight.Arrival
             : marked;
 
-    private Finding FindingOf(HarmMark mark, bool isHarm) => new(_run.EventOf(mark.EventId), mark.Text) { IsHarm = isHarm };
+    private Finding FindingOf(HarmMark mark, bool isHarm) =>
+        new(_run.EventOf(mark.EventId), mark.Text) { IsHarm = isHarm };
 
     // The most telling come first.
     private List<Finding?> LinksTo(TraceEvent harm)
