@@ -12,7 +12,8 @@ internal sealed class LateStarts(AimedSearch search)
     private readonly Dictionary<string, SortedList<TimeSpan, HashSet<Series>>> _paths = [];
 
     /// <summary>Gets the visits of the users who may start later.</summary>
-    public IEnumerable<Visit> Movable => _activity.Visits.Where(visit => search.Baseline.MayStartLate(visit.User));
+    public IEnumerable<Visit> Movable => _activity.Visits
+        .Where(visit => search.Runs.Allows(FaultKind.LateStart) && search.Baseline.MayStartLate(visit.User));
 
     /// <summary>Gets a doubt for each rule that breaks when two users swap.</summary>
     public IEnumerable<string> Doubts => _limits.Values.SelectMany(limit => limit.Doubts);
@@ -34,7 +35,7 @@ internal sealed class LateStarts(AimedSearch search)
     /// </summary>
     public IEnumerable<Trial> MeetExpiries(Visit visit)
     {
-        var latest = TimeScale.Min(search.Scale.Horizon, LimitOf(visit).Latest);
+        var latest = LatestDelayOf(visit);
         foreach (var trial in TryEach(visit, [latest / 2, latest]))
             yield return trial;
 
@@ -47,6 +48,19 @@ internal sealed class LateStarts(AimedSearch search)
             .ToList();
         foreach (var trial in gaps.SelectMany(gap => Bisect(visit, gap.Early, gap.Late)))
             yield return trial;
+    }
+
+    /// <summary>Returns a delay that should outlast every lease, as far as the scenario allows.</summary>
+    public TimeSpan LatestDelayOf(Visit visit) => TimeScale.Min(search.Scale.Horizon, LimitOf(visit).Latest);
+
+    /// <summary>Returns the messages that a user set off after any start, or null if they keep changing.</summary>
+    public HashSet<Series>? SettledMessagesOf(Visit visit)
+    {
+        if (!_paths.TryGetValue(visit.User, out var paths) || LimitOf(visit).Latest != TimeSpan.MaxValue)
+            return null;
+        return paths.Values is [.., var earlier, var latest] && latest.SetEquals(earlier)
+            ? [.. paths.Values.SelectMany(path => path)]
+            : null;
     }
 
     private IEnumerable<Trial> Bisect(Visit visit, TimeSpan early, TimeSpan late)
@@ -89,7 +103,7 @@ internal sealed class LateStarts(AimedSearch search)
 
     private Trial Try(Visit visit, TimeSpan delay)
     {
-        var trial = search.Try([new ScheduledFault(Fault.StartLate(visit.User, delay), TimeSpan.Zero)]);
+        var trial = search.Try([visit.StartLate(delay)]);
         search.Firsts.AddIfNew(trial, visit.Start + delay);
         _paths[visit.User][delay] = UserActivity.MessagesOf(visit.User, trial.Simulation.Trace);
         return trial;

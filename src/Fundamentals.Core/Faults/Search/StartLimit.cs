@@ -40,7 +40,7 @@ internal sealed class StartLimit
     private bool TrySwap(Visit visit, Visit next, bool canWait)
     {
         var delay = QuietTimeAfter(next) - visit.Start;
-        var swap = new ScheduledFault(Fault.StartLate(visit.User, delay), TimeSpan.Zero);
+        var swap = visit.StartLate(delay);
         while (true)
         {
             var swapped = _search.Probe(swap, ignoredRules: [.. _latestByRule.Keys]);

@@ -4,7 +4,10 @@ namespace Fundamentals.Faults;
 internal sealed record OwnedStep(string Node, TimeSpan At, string? User);
 
 /// <summary>The time from a user's first request to the last step that the user set off.</summary>
-internal sealed record Visit(string User, TimeSpan Start, TimeSpan End);
+internal sealed record Visit(string User, TimeSpan Start, TimeSpan End)
+{
+    public ScheduledFault StartLate(TimeSpan delay) => new(Fault.StartLate(User, delay), At: TimeSpan.Zero);
+}
 
 /// <summary>Follows the causes in a trace to find out which user is behind each step.</summary>
 internal sealed class UserActivity

@@ -45,6 +45,22 @@ public sealed class OwnTimeTests
     }
 
     [Fact]
+    public void Run_TheReleaseOfAnExpiredLockThatNobodyWaitsFor_TakesALateStartAndADelay()
+    {
+        var search = Searches.RunWithOnly(Scenario, FaultKind.LateStart, FaultKind.Delay);
+
+        Assert.Equal([FaultKind.LateStart, FaultKind.Delay], search.Kinds());
+
+        static void Scenario(Simulation sim)
+        {
+            AddLock(sim, 7.Seconds, checksOwner: false);
+            sim.AddUser("Ann", TryExport);
+            sim.AddUser("Bob", after: 1.Seconds, TryExport);
+            sim.RunFor(10.Seconds);
+        }
+    }
+
+    [Fact]
     public void Run_AReleaseThatChecksItsOwner_Passes() =>
         Searches.Run(sim => Exports(sim, 3.Seconds, checksOwner: true)).AssertPassed();
 
@@ -108,6 +124,14 @@ public sealed class OwnTimeTests
 
     private static void Exports(Simulation sim, TimeSpan lease, bool checksOwner)
     {
+        AddLock(sim, lease, checksOwner);
+        sim.AddService("web 1", web => web.OnStart(() => Export(web)));
+        sim.AddService("web 2", web => web.OnStart(() => Export(web)));
+        sim.RunFor(10.Seconds);
+    }
+
+    private static void AddLock(Simulation sim, TimeSpan lease, bool checksOwner)
+    {
         var isStolen = false;
         sim.AddDurableService("redis", redis =>
         {
@@ -127,18 +151,22 @@ public sealed class OwnTimeTests
                 held = ("", TimeSpan.Zero);
             });
         });
-        sim.AddService("web 1", web => web.OnStart(() => Export(web)));
-        sim.AddService("web 2", web => web.OnStart(() => Export(web)));
-        sim.Never("another server's lock is released", () => isStolen);
-        sim.RunFor(10.Seconds);
+        sim.Never("another holder's lock is released", () => isStolen);
     }
 
     private static async Task Export(Service web)
     {
-        while (!await web.Call<bool>("redis", new Acquire(web.Name)))
+        while (!await TryExport(web))
             await web.Delay(370.Milliseconds);
-        await web.Delay(50.Milliseconds);
-        await web.Call("redis", new Release(web.Name));
+    }
+
+    private static async Task<bool> TryExport(Caller caller)
+    {
+        if (!await caller.Call<bool>("redis", new Acquire(caller.Name)))
+            return false;
+        await caller.Delay(50.Milliseconds);
+        await caller.Call("redis", new Release(caller.Name));
+        return true;
     }
 
     private sealed record Acquire(string Owner);

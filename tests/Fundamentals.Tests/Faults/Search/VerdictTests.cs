@@ -124,6 +124,21 @@ public sealed class VerdictTests
         Assert.Matches("“a file is deleted” happens at 3600 s.*RunFor", Assert.Single(search.Doubts));
     }
 
+    [Theory]
+    [InlineData(10, 1)]
+    [InlineData(160, 0)]
+    public void Run_TooShortForAnExpiryThatOnlyAReadShows_DoubtsThePass(int seconds, int doubts)
+    {
+        var search = Searches.Run(sim =>
+        {
+            sim.AddDurableService("cache", cache => cache.Map("exists", () => sim.Now < 2.Minutes));
+            sim.AddUser("Ann", ann => ann.Call("cache", "exists"));
+            sim.RunFor(seconds.Seconds);
+        });
+
+        Assert.Equal(doubts, search.Doubts.Count(doubt => doubt.Contains("RunFor")));
+    }
+
     [Fact]
     public void Run_AGoalThatKeepsFlipping_IsDoubted()
     {

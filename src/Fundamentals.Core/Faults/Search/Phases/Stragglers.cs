@@ -1,6 +1,8 @@
 namespace Fundamentals.Faults;
 
-/// <summary>Lets a request arrive after its sender has given up on it, or has restarted and forgotten it.</summary>
+/// <summary>
+/// Lets a request arrive after its sender has given up on it, has restarted and forgotten it, or has lost its lease.
+/// </summary>
 internal sealed class Stragglers(AimedSearch search) : Phase(search)
 {
     private const int MaxRequests = 20;
@@ -19,7 +21,9 @@ internal sealed class Stragglers(AimedSearch search) : Phase(search)
             return [];
         var requests = AtMost(MaxRequests, Search.Targets.Where(target =>
             target is { IsMessage: true, IsResponse: false, Number: <= RequestsPerSeries }));
-        return InTurns(requests.Select(LateAttempts).Concat(requests.Select(LateAcrossRestart)));
+        var lastVisit = Search.Starts.Movable.TakeLast(1);
+        return TryEach(lastVisit.SelectMany(LateIntoVisit))
+            .Concat(InTurns(requests.Select(LateAttempts).Concat(requests.Select(LateAcrossRestart))));
     }
 
     // A request and its retries are all late, so that whatever the sender tries next overtakes them.
@@ -35,6 +39,22 @@ internal sealed class Stragglers(AimedSearch search) : Phase(search)
             if (hasGivenUp)
                 yield break;
         }
+    }
+
+    // A user comes after every lease has expired, and an old request arrives just after one of that user's own.
+    private IEnumerable<ScheduledFault[]> LateIntoVisit(Visit visit)
+    {
+        var wait = TimeScale.Min(Search.Starts.LatestDelayOf(visit), Scale.Longest - visit.End);
+        if (wait <= TimeSpan.Zero)
+            return [];
+        var start = visit.StartLate(wait);
+        var requests = TargetFinder.Find(Search.Try([start]).Simulation, TimeSpan.Zero, visit.End + wait)
+            .FindAll(target => target is { IsMessage: true, IsResponse: false, IsRepeat: false });
+        var isLate = requests.ToLookup(request => request.At >= visit.Start + wait);
+        return AtMost(MaxRequests,
+            from old in isLate[false]
+            from next in isLate[true].Where(next => next.Receiver == old.Receiver).Take(Successors)
+            select new[] { start, old.Aim(FaultKind.Delay, next.At - old.At + TimeScale.Margin) });
     }
 
     // The sender restarts, and its old request arrives between two of its next ones.

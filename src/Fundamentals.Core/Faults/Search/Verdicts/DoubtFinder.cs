@@ -7,7 +7,7 @@ internal sealed class DoubtFinder(SearchRuns runs, Simulation calm, bool returns
 
     public IEnumerable<string> OfAimed(AimedSearch search)
     {
-        string?[] aboutTime = [FindStall(), new Overtime(runs, calm).FindDoubt(search.Firsts)];
+        string?[] aboutTime = [FindStall(), new Overtime(runs, calm).FindDoubt(search)];
         return [.. search.Starts.Doubts, .. aboutTime.OfType<string>(), .. OfAnySearch()];
     }
 

@@ -56,18 +56,18 @@ internal static class FailureReport
         var (fault, at, length) = scheduled;
         var duration = length is null ? "" : $", for {Code.Words(length.Value)}";
         if (fault.Kind is not FaultKind.Skew)
-            return length is null ? $"{fault}" : $"{fault} at {Code.Words(at)}{duration}";
+            return length is null ? $"{fault}" : $"{fault} at {Code.ExactWords(at)}{duration}";
         var size = Code.Words(fault.Offset.Duration());
         var isAhead = fault.Offset > TimeSpan.Zero;
         return at == TimeSpan.Zero
             ? $"{fault.Nodes[0]}'s clock is {size} {(isAhead ? "ahead" : "behind")}{duration}"
-            : $"{fault.Nodes[0]}'s clock jumps {size} {(isAhead ? "ahead" : "back")} at {Code.Words(at)}{duration}";
+            : $"{fault.Nodes[0]}'s clock jumps {size} {(isAhead ? "ahead" : "back")} at {Code.ExactWords(at)}{duration}";
     }
 
     private static string? AdviceFor(Fault fault, Simulation sim) => fault.Kind switch
     {
         FaultKind.LateStart =>
-            $"If that start time is deliberate, say so with sim.AssumeFixedStart({Code.Of(fault.Nodes[0])}).",
+            $"If such a start can't happen, say so with sim.AssumeFixedStart({Code.Of(fault.Nodes[0])}).",
         FaultKind.Skew or FaultKind.Drift when sim.MaxClockError is null =>
             "If the design relies on better clocks, state its bound with sim.AssumeClocksWithin(maxError).",
         FaultKind.Duplicate => "A proxy's retry, a queue or a double click can repeat a request. "

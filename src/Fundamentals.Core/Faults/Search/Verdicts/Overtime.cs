@@ -5,6 +5,7 @@ namespace Fundamentals.Faults;
 internal sealed class Overtime(SearchRuns runs, Simulation calm)
 {
     private const int MaxLosses = 10;
+    private const int MaxUsers = 2;
 
     // Both limits are multiples of the events in the run without faults.
     private const int LengthAfterPass = 15;
@@ -27,16 +28,33 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
     }
 
     /// <summary>Returns the first reason to doubt a pass that longer runs give, or null.</summary>
-    public string? FindDoubt(FirstFaults firsts)
+    public string? FindDoubt(AimedSearch search)
     {
         if (!calm.StoppedOnTime)
             return null;
-        var losses = firsts.All.Where(first => first.Kind is FaultKind.Loss).Take(MaxLosses);
+        var losses = search.Firsts.All.Where(first => first.Kind is FaultKind.Loss).Take(MaxLosses);
         var chosen = losses.Select(loss => (Seed: 1UL, Schedule: new FaultSchedule(loss.Scheduled))).ToList();
         chosen.Insert(0, (1, FaultSchedule.Empty));
         if (runs.Coverage.SlowestRecovery is { } slowest)
             chosen.Add((slowest.Seed, slowest.Schedule));
-        return chosen.Select(run => FindDoubt(run.Seed, run.Schedule)).FirstOrDefault(doubt => doubt is not null);
+        var lastVisits = search.Starts.Movable.TakeLast(MaxUsers).Reverse();
+        return chosen.Select(run => FindDoubt(run.Seed, run.Schedule))
+            .Concat(lastVisits.Select(visit => FindLateExpiry(visit, search.Starts)))
+            .FirstOrDefault(doubt => doubt is not null);
+    }
+
+    // An expiry that is checked only on a read shows only if a user comes after it.
+    private string? FindLateExpiry(Visit visit, LateStarts starts)
+    {
+        if (starts.SettledMessagesOf(visit) is not { } known || LengthAfterPass * calm.EventCount > MaxEvents)
+            return null;
+        var delay = LengthAfterPass * RunLength;
+        var later = Extend(seed: 1, new FaultSchedule(visit.StartLate(delay)), length: 0, isDone: _ => true);
+        var messages = later is null ? [] : UserActivity.MessagesOf(visit.User, later.Simulation.Trace);
+        if (messages.Except(known).FirstOrDefault() is not { } late)
+            return null;
+        var what = $"{visit.User} takes a new path, on which {late.Node} sends “{late.Name}”, after a start";
+        return TooShort(what, visit.Start + delay);
     }
 
     private string? FindDoubt(ulong seed, FaultSchedule schedule)
