@@ -84,7 +84,7 @@ internal static class Hazards
             Static(Task, "WhenEach")),
         new(Rules.OtherThread, "Cancel",
             Instance(TokenSource, "CancelAsync")),
-        new(Rules.OtherThread, "the Lock(key) of the service or user, or a counter to admit several",
+        new(Rules.OtherThread, "the Lock(key) or TryLock(key, slots, timeout) of the service or user",
             Instance("System.Threading.SemaphoreSlim", "WaitAsync").Unless(OnlyPolls)),
         new(Rules.OtherThread, "an unbounded Channel with AllowSynchronousContinuations, and await it without a token",
             Static("System.Threading.Channels.Channel", "CreateBounded", "CreateUnbounded")

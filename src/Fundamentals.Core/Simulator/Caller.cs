@@ -129,7 +129,7 @@ public abstract class Caller
 
     /// <summary>
     /// Takes a lock that can be held across an <c>await</c>, as in <c>using (await app.Lock("stock")) { … }</c>. Use it
-    /// instead of a <c>SemaphoreSlim</c>.
+    /// instead of a <c>SemaphoreSlim</c>. To admit several or to limit the wait, use <see cref="TryLock"/>.
     /// </summary>
     /// <remarks>
     /// The lock is in this process's memory, so other services don't see it, and a crash releases it. Waiters get it in
@@ -138,11 +138,30 @@ public abstract class Caller
     /// <param name="key">What to lock, such as a name or an order's ID. Equal keys are the same lock.</param>
     /// <param name="cancellationToken">Stops waiting for the lock, with a <see cref="TaskCanceledException"/>.</param>
     /// <returns>A handle that releases the lock when disposed.</returns>
-    public ValueTask<IDisposable> Lock(object key, CancellationToken cancellationToken = default)
+    public ValueTask<IDisposable> Lock(object key, CancellationToken cancellationToken = default) =>
+        TryLock(key, slots: 1, Timeout.InfiniteTimeSpan, cancellationToken)!;
+
+    /// <summary>
+    /// Takes one of a lock's slots, or returns null if none is free in time, as in
+    /// <c>using var slot = await app.TryLock("search", slots: 4, timeout: 1.Seconds);</c>. Use it instead of
+    /// <c>SemaphoreSlim.WaitAsync(timeout)</c>.
+    /// </summary>
+    /// <remarks>
+    /// The lock is in this process's memory, and a crash frees every slot. Waiters get their slots in order.
+    /// <see cref="Lock"/> is the same lock with one slot and no timeout.
+    /// </remarks>
+    /// <param name="key">What to lock, such as a dependency's name. Equal keys are the same lock.</param>
+    /// <param name="slots">How many can hold the lock at once. At least 1, and the same for all its holders.</param>
+    /// <param name="timeout">How long to wait, which may be zero or <see cref="Timeout.InfiniteTimeSpan"/>.</param>
+    /// <param name="cancellationToken">Stops waiting for a slot, with a <see cref="TaskCanceledException"/>.</param>
+    /// <returns>A handle that frees the slot when disposed, or null after the timeout.</returns>
+    /// <exception cref="ArgumentException">The slots or the timeout are invalid. A service's run ends.</exception>
+    public ValueTask<IDisposable?> TryLock(
+        object key, int slots, TimeSpan timeout, CancellationToken cancellationToken = default)
     {
         ArgumentNullException.ThrowIfNull(key);
         _locks ??= new Locks(this);
-        return _locks.Take(key, cancellationToken);
+        return _locks.Take(key, slots, timeout, cancellationToken);
     }
 
     /// <summary>

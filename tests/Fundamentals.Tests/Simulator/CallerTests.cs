@@ -63,6 +63,46 @@ public abstract class CallerTests
         Assert.Equal(["0 a", "0 d", "10 TaskCanceled", "10 c", "20 e", "30 f"], _log);
     }
 
+    [Theory]
+    [InlineData(0, "0 a, 0 b, 0 c gives up, 0 d gives up, 0 e gives up, 10 f, 10 g")]
+    [InlineData(5, "0 a, 0 b, 5 c gives up, 5 d gives up, 5 e gives up, 10 f, 10 g")]
+    [InlineData(10, "0 a, 0 b, 10 e gives up, 10 c, 10 d, 20 f, 20 g")]
+    [InlineData(15, "0 a, 0 b, 10 c, 10 d, 15 e gives up, 20 f, 20 g")]
+    [InlineData(Timeout.Infinite, "0 a, 0 b, 10 c, 10 d, 20 e, 30 f, 30 g")]
+    public void TryLock_AdmitsWaitersInOrderUntilTheirTimeout_AndLosesNoSlot(int timeoutMs, string expected)
+    {
+        Run(async caller =>
+        {
+            await Task.WhenAll("abcde".Select(Hold));
+            await Task.WhenAll("fg".Select(Hold));
+
+            async Task Hold(char name)
+            {
+                using var slot = await caller.TryLock("search", slots: 2, TimeSpan.FromMilliseconds(timeoutMs));
+                Log(slot is null ? $"{name} gives up" : $"{name}");
+                if (slot is not null)
+                    await caller.Delay(10.Milliseconds);
+            }
+        });
+
+        Assert.Equal(expected, string.Join(", ", _log));
+    }
+
+    [Theory]
+    [InlineData(0, 1, "at least one slot")]
+    [InlineData(1, -1, "a timeout that isn't negative")]
+    [InlineData(2, 1, "It's held with 1, and this call has 2")]
+    public void TryLock_WithBadInput_EndsTheRunWithAdvice(int slots, int timeoutSeconds, string advice)
+    {
+        var error = Assert.Throws<SimulationException>(() => Run(async caller =>
+        {
+            using var held = await caller.Lock("search");
+            using var slot = await caller.TryLock("search", slots, TimeSpan.FromSeconds(timeoutSeconds));
+        }));
+
+        Assert.Contains(advice, error.Message);
+    }
+
     [Fact]
     public void Share_GivesEveryWaiterTheFailure_AndDoesNotKeepIt()
     {

@@ -54,8 +54,9 @@ internal static class Escapes
             "Create the Channel unbounded and with AllowSynchronousContinuations, and await it without a token. "
             + "Otherwise it resumes code on another thread."),
         ("System.Threading.SemaphoreSlim",
-            "Replace the SemaphoreSlim with using (await app.Lock(key)), or with a counter if it admits several. "
-            + "It resumes a waiter on another thread."),
+            "Replace the SemaphoreSlim with using (await app.Lock(key)), or with "
+            + "using var slot = await app.TryLock(key, slots, timeout), which gives null after the timeout. "
+            + "A SemaphoreSlim resumes a waiter on another thread."),
         ("System.Threading.Tasks.Task+WhenEach",
             "Replace Task.WhenEach with Task.WhenAny in a loop. It resumes its loop on another thread."),
         ("System.Threading.Tasks.Continu",

@@ -14,24 +14,31 @@ internal class DelayWait(Caller caller, TimeSpan delay) : Wait(caller)
     protected override void Cancel(CancellationToken token) => _done.SetCanceled(token);
 }
 
-/// <summary>An infinite delay that another request of the same caller ends, such as by releasing a lock.</summary>
+/// <summary>A delay that another request of the same caller can end, such as by releasing a lock.</summary>
 internal sealed class Waiter : DelayWait
 {
     private readonly CancellationToken _token;
 
-    public Waiter(Caller caller, string what, CancellationToken token)
-        : base(caller, Timeout.InfiniteTimeSpan)
+    public Waiter(Caller caller, string what, TimeSpan timeout, CancellationToken token)
+        : base(caller, timeout)
     {
         What = what;
         _token = token;
         if (caller.Allows($"Waiting for {what}"))
-            Begin(Timeout.InfiniteTimeSpan, token);
+            Begin(timeout, token);
     }
 
     public override string What { get; }
 
     public bool HasGivenUp => IsClosed || _token.IsCancellationRequested;
 
+    /// <summary>Gets whether another request ended the wait before its timeout.</summary>
+    public bool IsWoken { get; private set; }
+
     /// <summary>Ends the wait after the current event, and so before any later cancellation.</summary>
-    public void Wake() => RingAfter(TimeSpan.Zero);
+    public void Wake()
+    {
+        IsWoken = true;
+        RingAfter(TimeSpan.Zero);
+    }
 }

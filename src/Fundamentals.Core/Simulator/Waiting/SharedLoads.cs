@@ -24,7 +24,7 @@ internal sealed class SharedLoads(Caller caller)
 
         if (!load.Task.IsCompleted)
         {
-            var waiter = new Waiter(caller, $"the load of “{key}”", token);
+            var waiter = new Waiter(caller, $"the load of “{key}”", Timeout.InfiniteTimeSpan, token);
             load.Waiters.Add(waiter);
             await waiter.Task;
         }

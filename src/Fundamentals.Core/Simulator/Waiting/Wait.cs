@@ -70,6 +70,7 @@ internal abstract class Wait(Caller caller) : IAlarm
     protected void RingAfter(TimeSpan delay)
     {
         _cause = Caller.Simulation.Trace.Current;
+        _timer?.Dispose();
         _timer = Caller.SetAlarm(delay, this);
     }
 
