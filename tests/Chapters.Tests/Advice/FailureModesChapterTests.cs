@@ -308,7 +308,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
                     var isOk = await defense.Execute(app, async _ =>
                     {
                         try { results = await app.Call<string>("Database", request.Query); }
-                        catch (TimeoutException) { return false; }
+                        catch (Exception error) when (error.IsFailedCall()) { return false; }
                         return true;
                     });
                     request.Respond(isOk ? HttpStatusCode.OK : HttpStatusCode.ServiceUnavailable, results);

@@ -76,6 +76,7 @@ public sealed class OnCallChapterTests(OnCallChapterTests.Session session) : ICl
             {
                 await Task.WhenAll(customers.Select(key => SavePhone(api, oldRing, key, "typo")));
                 using (sim.Faults.Crash("db 1"))
+                using (sim.Faults.Refuse("db 1"))
                     await Task.WhenAll(customers.Select(key => SavePhone(api, oldRing, key, phone: key)));
                 await Task.WhenAll(customers.Select(key => MoveKey(api, oldRing, newRing, key)));
                 var phones = await Task.WhenAll(customers.Select(key => LoadPhone(api, newRing, key)));
