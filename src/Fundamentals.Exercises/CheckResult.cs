@@ -15,6 +15,9 @@ public enum CheckStatus
 
     /// <summary>The answer is right in all cases tried.</summary>
     Solved,
+
+    /// <summary>The simulator can't run the answer, as when it awaits a real timer, so it wasn't judged.</summary>
+    CannotSimulate,
 }
 
 /// <summary>What a check found. Displayed in a notebook it says so in words, with the case that shows it.</summary>

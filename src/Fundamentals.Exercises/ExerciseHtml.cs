@@ -18,24 +18,17 @@ internal static class ExerciseHtml
     {
         var html = new StringBuilder()
             .Append($"""<div role="status" style="border-left:4px solid {Color(result.Status)};padding:4px 12px">""")
-            .Append($"<strong>{StatusText.Icon(result.Status)} {StatusText.Word(result.Status)}</strong>: {Name(result.ExerciseId, result.Title)}")
+            .Append($"<strong>{StatusText.Icon(result.Status)} {StatusText.Word(result.Status)}</strong>: ")
+            .Append(Name(result.ExerciseId, result.Title))
             .Append($"""<div style="margin:4px 0">{Message(result)}</div>""");
         List<Row> rows = [new("tried", result.Tried)];
         if (result.Harm is null)
             rows.AddRange(new Row("expected", result.Expected), new Row("got", result.Got));
         if (result.Log is null)
             rows.Add(new("printed", result.Printed));
-        if (rows.Exists(row => row.Value is not null))
-        {
-            html.Append("<table>");
-            foreach (var (name, value) in rows)
-            {
-                if (value is not null)
-                    html.Append($"""<tr><th scope="row" style="text-align:left;vertical-align:top;padding-right:12px">{name}</th><td style="text-align:left"><code style="{CodeStyle}">{Encode(value)}</code></td></tr>""");
-            }
-
-            html.Append("</table>");
-        }
+        rows.RemoveAll(row => row.Value is null);
+        if (rows.Count > 0)
+            html.Append($"<table>{string.Concat(rows.Select(TableRow))}</table>");
 
         html.Append(result.Costs is { } costs ? Table(costs) : "");
         html.Append(Note(result.Note)).Append(OfferHints(result.HintCall)).Append("</div>");
@@ -45,7 +38,8 @@ internal static class ExerciseHtml
     }
 
     public static string Of(Hint hint) =>
-        $"<details><summary>Hint {hint.Level} of {Hint.Levels} for {Name(hint.ExerciseId, hint.Title)}</summary><p>{Encode(hint.Text)}</p></details>";
+        $"<details><summary>Hint {hint.Level} of {Hint.Levels} for {Name(hint.ExerciseId, hint.Title)}</summary>"
+        + $"<p>{Encode(hint.Text)}</p></details>";
 
     public static string Of(ChapterProgress progress)
     {
@@ -66,7 +60,12 @@ internal static class ExerciseHtml
     // The log has the prints too, but shortens them.
     private static string FoldPrinted(string? printed) => printed is null
         ? ""
-        : $"""<details><summary>What this run printed</summary><div style="{CodeStyle}">{Encode(printed)}</div></details>""";
+        : "<details><summary>What this run printed</summary>"
+            + $"""<div style="{CodeStyle}">{Encode(printed)}</div></details>""";
+
+    private static string TableRow(Row row) =>
+        $"""<tr><th scope="row" style="text-align:left;vertical-align:top;padding-right:12px">{row.Name}</th>"""
+        + $"""<td style="text-align:left"><code style="{CodeStyle}">{Encode(row.Value!)}</code></td></tr>""";
 
     private static string Table(IReadOnlyList<string[]> rows)
     {
@@ -97,11 +96,12 @@ internal static class ExerciseHtml
 
     private static string Encode(string text) => WebUtility.HtmlEncode(text);
 
-    // The palette of the pictures: green, vermilion, and a grey that shows on white and on dark.
+    // The palette of the pictures: green, vermilion, orange, and a grey that shows on white and on dark.
     private static string Color(CheckStatus status) => status switch
     {
         CheckStatus.Solved => "#009e73",
         CheckStatus.Wrong => "#d55e00",
+        CheckStatus.CannotSimulate => "#e69f00",
         _ => "#808080",
     };
 

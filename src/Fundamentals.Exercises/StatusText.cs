@@ -5,6 +5,7 @@ internal static class StatusText
 {
     public const string OptionalHeading = "Going deeper (optional):";
 
+    // The VS Code extension recognizes a check that hasn't passed by its sign.
     public static string Icon(CheckStatus status) => status switch
     {
         CheckStatus.Solved => "✔",
@@ -16,6 +17,7 @@ internal static class StatusText
     {
         CheckStatus.Solved => "Solved",
         CheckStatus.Wrong => "Not right yet",
+        CheckStatus.CannotSimulate => "Can't simulate this",
         _ => "Not solved yet",
     };
 

@@ -12,9 +12,10 @@ namespace Fundamentals.Exercises;
 internal static class PriceCache
 {
     private const string Promise =
-        "every request succeeds in the end, and a page that's opened after Maya's save has her price";
+        "every request succeeds in the end, and a page that's opened after a save has no older price";
 
     private static readonly TimeSpan MayaStarts = 100.Milliseconds;
+    private static readonly TimeSpan LeoStarts = MayaStarts + 2.Milliseconds;
     private static readonly TimeSpan SlowQuery = 500.Milliseconds;
 
     public static Exercise<Func<Action<Service>>> Repair() => new RepairIt<Action<Service>>(
@@ -28,9 +29,9 @@ internal static class PriceCache
     {
         Original = WebServer,
         Scenario = (shoppers, design) => RunNoon(shoppers, design, readersServer: ServerB),
+        OtherScenario = RunTwoEditors,
         Measure = (design, watch) =>
             FindRaceOnMayasServer(design, watch) ?? PriceCacheLoad.Measure(design, WebServer, watch),
-        Seeds = 15,
         Promise = Promise,
         WhenSolved = "Here is what that costs.",
     };
@@ -76,7 +77,36 @@ internal static class PriceCache
         shoppers.Run();
     }
 
-    // The search's customers use the other server, and a second search would double the check's time.
+    // Bob warms up both caches, and then each server gets a new price at almost the same time.
+    private static void RunTwoEditors(Shoppers shoppers, Action<Service> design)
+    {
+        var sim = shoppers.Simulation;
+        shoppers.SetLatency(5.Milliseconds);
+        var shop = new PriceCacheShop(shoppers, design);
+        var bob = sim.AddUser("Bob", user => OpenBothPages(user, "page"));
+        var maya = sim.AddUser("Maya", after: MayaStarts, user => shop.ChangePrice(user, ServerA, euros: 25));
+        var leo = sim.AddUser("Leo", after: LeoStarts, user => shop.ChangePrice(user, ServerB, euros: 30));
+        sim.AddUser("Ann", async user =>
+        {
+            await shoppers.Until(user, () => bob.IsFinished && maya.IsFinished && leo.IsFinished);
+            var result = await OpenBothPages(user, "page");
+
+            // A late message can still bring an old price back. After a long outage, there's no time to wait for one.
+            if (shoppers.LongestDelay == TimeSpan.Zero || sim.Now > Shoppers.Outage)
+                return result;
+            await user.Delay(shoppers.LongestDelay);
+            return await OpenBothPages(user, "reload");
+        });
+        shoppers.Run();
+
+        async Task<string> OpenBothPages(Client user, string what)
+        {
+            await shop.OpenPage(user, ServerA, what);
+            return await shop.OpenPage(user, ServerB, what);
+        }
+    }
+
+    // This race needs a cold cache on Maya's server, and staging it is much cheaper than a third search.
     private static Measurement? FindRaceOnMayasServer(Action<Service> design, Action<Simulation> watch)
     {
         var shoppers = RunSlowQuery(design, watch);

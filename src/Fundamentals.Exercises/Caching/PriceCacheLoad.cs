@@ -65,7 +65,7 @@ internal static class PriceCacheLoad
         shoppers.Run();
         return (shop, shoppers);
 
-        // The search has only one change. A version that a restarted server uses again does harm on a later one.
+        // The searches have one change per server. A version that a restart reuses does harm on a later one.
         async Task ChangePrice(Client user, int number)
         {
             if (number == 1)

@@ -7,15 +7,15 @@ namespace Fundamentals.Exercises;
 internal sealed class PriceCacheShop
 {
     public const string ServerA = "Server A", ServerB = "Server B", Database = "Database", Redis = "Redis";
-    public const string MayasSave = "Maya's save";
 
     private static readonly TimeSpan RequestTimeout = 10.Seconds;
 
     // Every price that the database has held. A delayed write can bring one back, which isn't the cache's fault.
     private readonly List<int> _prices = [20];
     private readonly Shoppers _shoppers;
-    private int _oldestAllowed;
-    private bool _lostChange;
+    private PriceSave? _newestSave;
+    private PriceSave? _lostSave;
+    private (ShopperWait Page, PriceSave? Missed) _staleRead;
 
     public PriceCacheShop(Shoppers shoppers, Action<Service> webServer)
     {
@@ -26,13 +26,13 @@ internal sealed class PriceCacheShop
         sim.AddService(ServerA, webServer);
         sim.AddService(Redis, VersionStore);
         shoppers.Never(
-            "a page shows the old price after Maya's save",
+            "a page shows the old price after a save",
             () => StalePage is not null,
-            () => PriceCacheHarm.FindStalePage(shoppers, _prices[_oldestAllowed]));
+            () => PriceCacheHarm.FindStalePage(sim.Trace, _staleRead.Page, _staleRead.Missed));
         shoppers.Never(
-            "Maya's save returns before the database has it",
-            () => _lostChange,
-            () => PriceCacheHarm.FindLostChange(shoppers, Row.Euros));
+            "a save returns before the database has it",
+            () => _lostSave is not null,
+            () => PriceCacheHarm.FindLostChange(sim.Trace, _lostSave!, Row.Euros));
         shoppers.Outcome = () => StalePage ?? sim.Outcome;
     }
 
@@ -47,24 +47,35 @@ internal sealed class PriceCacheShop
 
     public async Task<string> OpenPage(Client user, string server, string what = "page")
     {
-        var oldestAllowed = 0;
+        PriceSave? required = null;
         var shown = await _shoppers.Insist(user, $"{user.Name}'s {what}", () =>
         {
-            oldestAllowed = _oldestAllowed;
+            required = _newestSave;
             return user.Call<PriceRow>(server, new GetPrice(), RequestTimeout);
         });
-        if (_prices.LastIndexOf(shown.Euros) < oldestAllowed)
-            StalePage ??= $"{user.Name}'s {what} shows {shown.Euros} EUR instead of {_prices[oldestAllowed]} EUR";
+        var oldestAllowed = PositionOf(required);
+        if (StalePage is null && _prices.LastIndexOf(shown.Euros) < oldestAllowed)
+        {
+            StalePage = $"{user.Name}'s {what} shows {shown.Euros} EUR instead of {_prices[oldestAllowed]} EUR";
+            _staleRead = (_shoppers.Served[^1], required);
+        }
+
         return $"sees {shown.Euros} EUR";
     }
 
     public async Task<string> ChangePrice(Client user, string server, int euros)
     {
-        await _shoppers.Insist(user, MayasSave, () => user.Call(server, new SetPrice(euros), RequestTimeout));
-        _lostChange |= !_prices.Contains(euros);
-        _oldestAllowed = Math.Max(_oldestAllowed, _prices.IndexOf(euros));
+        var change = new SetPrice(euros);
+        await _shoppers.Insist(user, $"{user.Name}'s save", () => user.Call(server, change, RequestTimeout));
+        var save = new PriceSave(_shoppers.Served[^1], euros);
+        if (!_prices.Contains(euros))
+            _lostSave ??= save;
+        else if (PositionOf(save) > PositionOf(_newestSave))
+            _newestSave = save;
         return $"saves {euros} EUR";
     }
+
+    private int PositionOf(PriceSave? save) => save is null ? 0 : _prices.IndexOf(save.Euros);
 
     private void PriceTable(Service db)
     {
@@ -96,4 +107,10 @@ internal sealed class PriceCacheShop
 
         string CreateVersion() => $"{app.Random.Next(int.MaxValue):x8}";
     }
+}
+
+/// <summary>A change of price that a server has confirmed.</summary>
+internal sealed record PriceSave(ShopperWait Wait, int Euros)
+{
+    public string Editor => Wait.Client.Name;
 }

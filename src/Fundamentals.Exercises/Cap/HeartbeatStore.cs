@@ -114,8 +114,8 @@ internal static class HeartbeatStore
         var sim = new Simulation(seed: 1, latency: 10.Milliseconds, timeout: 300.Milliseconds);
         foreach (var city in Cities)
             sim.AddDurableService(city, TicketServer);
-        var ann = sim.AddClient("Ann", at: "Paris", after: 450.Milliseconds, BuyOnce);
-        var bob = sim.AddClient("Bob", at: "Tokyo", after: 950.Milliseconds, BuyOnce);
+        var ann = sim.AddUser("Ann", at: "Paris", after: 450.Milliseconds, BuyOnce);
+        var bob = sim.AddUser("Bob", at: "Tokyo", after: 950.Milliseconds, BuyOnce);
         return (sim, () => ann.Result == GetsTicket && bob.Result == GetsTicket);
 
         static async Task<string> BuyOnce(Client app)
@@ -124,9 +124,9 @@ internal static class HeartbeatStore
             {
                 return await BuySeat(app) ? GetsTicket : IsTooLate;
             }
-            catch (UnavailableException)
+            catch (UnavailableException error)
             {
-                return IsRefused;
+                return error.InjectedBy is null ? IsRefused : "gets an error";
             }
         }
     }
@@ -159,7 +159,7 @@ internal static class HeartbeatStore
 
         void AddBuyer(string name, string city, int startMs)
         {
-            sim.AddClient(name, at: city, after: startMs.Milliseconds, async app =>
+            sim.AddUser(name, at: city, after: startMs.Milliseconds, async app =>
             {
                 var hasSeat = await shoppers.Insist(app, RequestOf(app), () => design.BuySeat(app));
                 tickets += hasSeat ? 1 : 0;

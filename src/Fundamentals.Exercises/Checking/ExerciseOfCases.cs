@@ -89,6 +89,12 @@ internal sealed class Exercise<TAnswer, TCase, TResult>(string id, string title,
                 return new CheckResult(Id, Title, CheckStatus.NotSolved, message) { Diagram = DrawUnsolved?.Invoke() };
             }
 
+            var advice = attempt.Value is Finding { CannotSimulate: true } refused
+                ? refused.Mistake
+                : SimulatorLimits.AdviceIn(attempt.Error);
+            if (advice is not null && attempts.TrueForAll(earlier => earlier.IsRight))
+                return Report(attempt, advice) with { Status = CheckStatus.CannotSimulate };
+
             attempts.Add(attempt);
             if (attempt.IsEndless || attempt.Value is Finding { IsEnough: true })
                 break;

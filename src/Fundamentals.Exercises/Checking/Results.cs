@@ -69,6 +69,9 @@ internal record Finding(string Seen, string? Mistake = null)
     /// <summary>Gets a value indicating whether such a run takes seconds, and says everything, so that no other is made after it.</summary>
     public bool IsEnough { get; init; }
 
+    /// <summary>Gets whether the simulator couldn't run the answer, which the mistake then explains.</summary>
+    public bool CannotSimulate { get; init; }
+
     /// <summary>Gets what draws the run, if the result shows it.</summary>
     public Func<Diagram>? Draw { get; init; }
 

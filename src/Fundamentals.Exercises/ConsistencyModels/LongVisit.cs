@@ -66,6 +66,7 @@ internal sealed class LongVisit
         [
             ("Ann saves, and reloads after longer and longer pauses", visit => visit.ComeBackLater()),
             ("Ann saves one address, and then another", visit => visit.SaveTwice()),
+            ("Ann saves on her laptop, on her phone and on her laptop again", visit => visit.SwitchDevices()),
             ("Ann saves, and keeps reloading", visit => visit.KeepReloading()),
         ];
         string[][] laggingSets = [[], Replicas, [Spare], [Pinned]];
@@ -117,6 +118,14 @@ internal sealed class LongVisit
         await Reload(after: _shoppers.ThinkTime);
     }
 
+    // The phone has cookies of its own, so the laptop's don't know of every write.
+    private async Task SwitchDevices()
+    {
+        await Save("Birch St");
+        await Save("Ash St", cookies: []);
+        await SaveTwice();
+    }
+
     private async Task KeepReloading()
     {
         StopReplication();
@@ -140,10 +149,10 @@ internal sealed class LongVisit
             _sim.Faults.Crash(current);
     }
 
-    private async Task Save(string address)
+    private async Task Save(string address, Dictionary<string, int>? cookies = null)
     {
         _waitingSince = _sim.Now;
-        await _shoppers.Insist(_ann, "Ann's save", () => _design.Save(_ann, address, _cookies));
+        await _shoppers.Insist(_ann, "Ann's save", () => _design.Save(_ann, address, cookies ?? _cookies));
         _waitingSince = null;
         _saved = address;
         _savedAt = _sim.Now;
@@ -176,8 +185,9 @@ internal sealed class LongVisit
         if (_wrongAddress is null)
             return null;
         var step = _sim.Trace.EventWith(_sim.Trace.Invariants!.Violation!.Step ?? 0);
+        var elapsed = Words.Time(_sim.Now - _savedAt);
         return Evidence.HarmOf(
-            $"Ann saved “{_saved}”, and {Words.Time(_sim.Now - _savedAt)} later, reload {_reloads} showed “{_wrongAddress}”.",
+            $"Ann saved “{_saved}”, and {elapsed} later, reload {_reloads} showed “{_wrongAddress}”.",
             _sim.Trace.MarkResult(_shoppers.Served[^1], $"Ann's save of “{_saved}” succeeds"),
             step.Mark($"Ann sees “{_wrongAddress}”."));
     }

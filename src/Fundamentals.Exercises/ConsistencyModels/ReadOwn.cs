@@ -20,7 +20,7 @@ internal static class ReadOwn
             + "client.Replica to \"primary\" and read again. Restore the replica in a finally block, because that read "
             + "can throw too.",
         nearly: "try { var value = await client.Read(key); if (long.Parse(value ?? \"0\") >= writtenVersion) return "
-            + "value; } catch (Exception e) when (e is UnavailableException or TimeoutException) { } var localReplica "
+            + "value; } catch (Exception e) when (e.IsFailedCall()) { } var localReplica "
             + "= client.Replica; client.Replica = \"primary\"; try { return await client.Read(key); } finally { "
             + "client.Replica = localReplica; }")
     {

@@ -3,6 +3,7 @@ using Fundamentals.Charts.Diagrams;
 using Fundamentals.Exercises.Checking;
 using Fundamentals.Exercises.Repairs;
 using Fundamentals.Faults;
+using Fundamentals.Histories;
 using Fundamentals.Simulator;
 using Design = (
     System.Func<Fundamentals.Simulator.Client, string, System.Collections.Generic.Dictionary<string, int>,
@@ -76,7 +77,7 @@ internal static class StickySession
         {
             copy = await app.Call<Copy>(Pinned, new Read(), timeout: 200.Milliseconds);
         }
-        catch (TimeoutException)
+        catch (Exception error) when (error.IsFailedCall())
         {
             copy = await app.Call<Copy>(Spare, new Read(), timeout: 200.Milliseconds);
         }
@@ -180,8 +181,10 @@ internal static class StickySession
     private static string ExplainSurvival(Simulation sim) =>
         sim.Trace.Events.LastOrDefault(happened => happened is { Kind: TraceKind.Deliver, Node: "Ann" }).Message switch
         {
-            null => "Ann was never told “Saved”, so the design promised her nothing.",
-            { From: Primary } => "Neither replica answered Ann's reload in time, and an error isn't a stale read.",
+            null or { From: Primary, Body: Refusal } =>
+                "Ann was never told “Saved”, so the design promised her nothing.",
+            { From: Primary } or { Body: Refusal } =>
+                "Neither replica answered Ann's reload in time, and an error isn't a stale read.",
             var response => $"{response.From} answered Ann's reload, and it had her new address.",
         };
 

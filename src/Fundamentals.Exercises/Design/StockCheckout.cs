@@ -56,10 +56,17 @@ internal static class StockCheckout
         sim.AddDurableService("Stock", books.Stock);
         sim.AddDurableService("Provider", books.Provider);
 
-        // She clicks only once, so finishing the order is up to the shop.
+        // She never retries, so finishing the order is up to the shop. A double click makes two checkouts race.
+        var clicksTwice = !shoppers.IsStory && shoppers.Random.Chance(0.5);
         sim.AddUser("Ann", async ann =>
         {
             ann.Send("Shop", "buy");
+            if (clicksTwice)
+            {
+                await ann.Delay(shoppers.Random.Next(500).Milliseconds);
+                ann.Send("Shop", "buy");
+            }
+
             await ann.Delay(1.Seconds);
             return "";
         });

@@ -60,7 +60,7 @@ internal static class SearchJudge
         { IsRejected: true } => "The web server sends them errors, although the database's queue is short.",
         { DatabaseBacklog: 0 } =>
             "They get no response while the database is idle. Look for a call that waits too long for a lost query, "
-                + "or a worker that never becomes idle again.",
+                + "or a worker that never becomes idle again, as after an error that it doesn't catch.",
         { DatabaseBacklog: < SearchDatabase.Cores - 1 } => "They time out while the database has capacity to spare.",
         _ => "The database's queue is short, but requests wait in the web server until it's too late to serve them.",
     };

@@ -41,7 +41,7 @@ internal static class SearchPage
         });
     }
 
-    // The notebook catches the timeout instead. Here that would slow down every check in the browser.
+    // The notebook catches the exception instead. Here that would slow down every check in the browser.
     private static async Task Search(Service app, SearchRequest request)
     {
         var call = app.Call<string>(SearchDatabase.Name, request.Query, timeout: 1.Seconds);

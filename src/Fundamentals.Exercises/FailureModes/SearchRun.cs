@@ -70,7 +70,7 @@ internal sealed class SearchRun
 
     private void Play()
     {
-        if (Trial.Fault is { } fault)
+        foreach (var fault in Trial.Faults)
             new FaultSchedule(new ScheduledFault(fault, SearchTrial.Start, Trial.Length)).Install(_sim);
         var random = _sim.Random("arrivals");
         AddCustomers(Trial.Load * DurationSeconds, TimeSpan.Zero, DurationSeconds.Seconds, random);

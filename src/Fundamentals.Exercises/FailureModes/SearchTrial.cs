@@ -21,13 +21,17 @@ internal sealed record SearchTrial(string Name, string Trigger, int Load, TimeSp
         },
         new("database down", "the database crashes for 3 s", Load: 16, 3.Seconds, RequiredPercent: 70)
         {
-            Fault = Fault.Crash(SearchDatabase.Name),
+            Faults = [Fault.Crash(SearchDatabase.Name)],
+        },
+        new("database refuses", "the database refuses connections for 3 s", Load: 16, 3.Seconds, RequiredPercent: 70)
+        {
+            Faults = [Fault.Crash(SearchDatabase.Name), Fault.Refuse(SearchDatabase.Name)],
         },
         new("crowd", "200 more come within 10 s", Load: 14, 10.Seconds, RequiredPercent: 70) { ExtraCustomers = 200 },
         new("burst", "16 more come at once", Load: 5, 50.Milliseconds, RequiredPercent: 100) { ExtraCustomers = 16 },
     ];
 
-    public Fault? Fault { get; init; }
+    public IReadOnlyList<Fault> Faults { get; init; } = [];
 
     /// <summary>Gets whether queries wait out the trigger. Unlike a paused node, the database counts them.</summary>
     public bool IsStall { get; init; }

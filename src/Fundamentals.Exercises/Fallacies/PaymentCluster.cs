@@ -48,7 +48,8 @@ internal static class PaymentCluster
             + "ledger has.")
     {
         Original = Original,
-        Scenario = RunOrders,
+        Scenario = (shoppers, design) => RunOrders(shoppers, design, isBusy: false),
+        OtherScenario = (shoppers, design) => RunOrders(shoppers, design, isBusy: true),
         Promise = "every order is confirmed in the end, and charged exactly once",
         WhenSolved = "A key has to be checked and saved in one durable place, in the same step as the work. "
             + "Here is who waits for that place.",
@@ -60,7 +61,7 @@ internal static class PaymentCluster
         {
             await shop.Call(First, new PayRequest(order), timeout: 200.Milliseconds);
         }
-        catch (TimeoutException)
+        catch (Exception error) when (error.IsFailedCall())
         {
             await shop.Delay(100.Milliseconds);
             await shop.Call(Second, new PayRequest(order), timeout: 200.Milliseconds);
@@ -113,17 +114,22 @@ internal static class PaymentCluster
         return "reports Paid";
     }
 
-    private static void RunOrders(Shoppers shoppers, Design design)
+    // A busy shop has already charged an order, and Bob pays while Ann's request is in flight.
+    private static void RunOrders(Shoppers shoppers, Design design, bool isBusy)
     {
-        var (sim, confirmed) = (shoppers.Simulation, new List<string>());
+        var sim = shoppers.Simulation;
+        var confirmed = new List<string>();
         shoppers.SetLatency(30.Milliseconds);
         var charges = Deploy(sim, shoppers.Changes, design);
         var harm = new PaymentHarm(shoppers, charges);
         sim.AddUser("shop", async shop =>
         {
+            if (isBusy)
+                await Pay(shop, "Maya", "order 6");
+
             // Task.WhenAll would keep the simulator from finding an unsupported await in the learner's request.
             var ann = Pay(shop, "Ann", AnnsOrder);
-            var bob = shoppers.IsStory ? Task.CompletedTask : PayLater(shop);
+            var bob = isBusy ? PayLater(shop) : Task.CompletedTask;
             await ann;
             await bob;
             return "reports Paid";
@@ -147,7 +153,8 @@ internal static class PaymentCluster
 
         async Task PayLater(Client shop)
         {
-            await shop.Delay(shoppers.Random.Next(300).Milliseconds);
+            var delayMs = shoppers.IsStory ? 10 : shoppers.Random.Next(300);
+            await shop.Delay(delayMs.Milliseconds);
             await Pay(shop, "Bob", "order 8");
         }
     }

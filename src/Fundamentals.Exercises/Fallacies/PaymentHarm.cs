@@ -19,7 +19,8 @@ internal sealed class PaymentHarm(Shoppers shoppers, List<string> charges)
         var repeats = charges.GroupBy(order => order).MaxBy(group => group.Count())!;
         var sentence = $"The ledger has {repeats.Count()} charges for {repeats.Key}.";
         var steps = _charges.StepsThatAdd(repeats.Key);
-        var (first, last) = (steps.FirstOrDefault(), steps.LastOrDefault());
+        var first = steps.FirstOrDefault();
+        var last = steps.LastOrDefault();
         return HarmOf(
             sentence,
             last.Mark($"The ledger charges {repeats.Key} again{DescribeSender(last)}."),
@@ -70,6 +71,8 @@ internal sealed class PaymentHarm(Shoppers shoppers, List<string> charges)
         var server = _trace.ResponseTo(payment).Node;
         var attempts = _trace.SendsTo(Ledger).Where(each => each.Mentions(order)).ToList();
         var sent = attempts.LastOrDefault(each => each.Node == server, defaultValue: attempts.LastOrDefault());
+        if (_trace.IsRefused(sent))
+            return sent.Mark($"{sent.Node} sends {order} to the ledger, but that call is refused.");
         return _trace.ArrivalOf(sent).Mark($"The ledger gets this message, and doesn't add “{order}”.")
             ?? sent.Mark($"{sent.Node} sends {order}, but the ledger doesn't get it before the confirmation.");
     }

@@ -42,7 +42,10 @@ internal sealed class PaymentRun(PaymentWorld world)
             simulation.At(TimeSpan.FromMilliseconds(530), simulation.Faults.EndAll);
         }
 
-        if (ReturningMachine.Failure(simulation.Run) is { } failure)
+        var failure = ReturningMachine.Failure(simulation.Run);
+        if (SimulatorLimits.AdviceIn(failure) is { } advice)
+            return new("the run was stopped", advice) { CannotSimulate = true };
+        if (failure is not null)
             return failure.InnerException is { } thrown ? throw thrown : new($"the run was stopped after {MaxEvents} events",
                 "Your service never goes idle. Look for a timer that keeps resetting itself, or a message that the "
                 + "service sends to itself.");

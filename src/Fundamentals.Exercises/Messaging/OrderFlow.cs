@@ -42,7 +42,6 @@ internal static class OrderFlow
     {
         Original = (OrderDatabase, Relay, Warehouse),
         Scenario = RunOrders,
-        Seeds = 10,
         Promise = "every line of every order is packed exactly once",
         WhenSolved = "A row may leave the outbox only once its own message is safe, and a key has to name the work "
             + "and not the message that carries it.",
@@ -84,7 +83,6 @@ internal static class OrderFlow
         var packed = Deploy(sim, shoppers.Changes, design, outbox);
         var harm = new OrderFlowHarm(shoppers, outbox, packed);
         sim.AddUser("Bob", OrderDuringAnnsBatch);
-        sim.AssumeFixedStart("Bob");
 
         // These links get Bob's order into the outbox before the relay's delete, and before a duplicate of its read.
         sim.Network.Connect(QueueName, WarehouseName, FastLink);
@@ -93,8 +91,7 @@ internal static class OrderFlow
         shoppers.Eventually("every line is packed", IsAllPacked, harm.FindMissing);
         shoppers.Outcome = () => $"ordered: {Results.Write(Lines)}, packed: {Results.Write(packed)}"
             + DescribeUnpublished(shoppers, missing: Lines.Except(packed).Except(outbox));
-        shoppers.Run(isSettled: IsAllPacked);
-        shoppers.Run(aftermath: PollPeriod + 1.Seconds);
+        shoppers.Run(aftermath: PollPeriod + 1.Seconds, isSettled: IsAllPacked);
 
         bool IsAllPacked() => packed.Count == Lines.Length && Array.TrueForAll(Lines, packed.Contains);
 

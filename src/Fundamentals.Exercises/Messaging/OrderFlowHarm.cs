@@ -19,7 +19,8 @@ internal sealed class OrderFlowHarm(Shoppers shoppers, List<OrderLine> outbox, L
     {
         var line = packed.GroupBy(each => each).MaxBy(group => group.Count())!.Key;
         var steps = _packed.StepsThatAdd(line);
-        var (first, last) = (steps.FirstOrDefault(), steps.LastOrDefault());
+        var first = steps.FirstOrDefault();
+        var last = steps.LastOrDefault();
         return HarmOf(
             $"The warehouse packed {line}{DescribeNumber(first)}, and then packed it again{DescribeNumber(last)}.",
             last.Mark($"The warehouse packs {line} again{DescribeNumber(last)}."),
@@ -64,7 +65,9 @@ internal sealed class OrderFlowHarm(Shoppers shoppers, List<OrderLine> outbox, L
             return HarmOf($"{line} was never packed, and it's no longer in the outbox.");
 
         var actor = _trace.IsDuplicate(deletion) ? "A duplicate request" : "This step";
-        var lostPublish = publishes.LastOrDefault().Mark($"This publish of {line} never reaches the queue.");
+        var lastPublish = publishes.LastOrDefault();
+        var fate = _trace.IsRefused(lastPublish) ? "is refused" : "never reaches the queue";
+        var lostPublish = lastPublish.Mark($"This publish of {line} {fate}.");
         return HarmOf(
             $"{line} was deleted from the outbox, but never {(publishes is [] ? "published" : "reached the queue")}.",
             deletion.Mark($"{actor} deletes {line}, which the queue never got."),

@@ -82,7 +82,7 @@ internal static class Lockers
         {
             return await api.Call<int>(First, new Assign(parcel), timeout: 500.Milliseconds);
         }
-        catch (TimeoutException)
+        catch (Exception error) when (error.IsFailedCall())
         {
             return await api.Call<int>(Second, new Assign(parcel));
         }
@@ -100,9 +100,9 @@ internal static class Lockers
             {
                 await db.Call(db.Name == First ? Second : First, new Taken(request.Parcel, locker), 200.Milliseconds);
             }
-            catch (TimeoutException)
+            catch (Exception error) when (error.IsFailedCall())
             {
-                // A slow peer mustn't stop the bookings.
+                // A slow or broken peer mustn't stop the bookings.
             }
 
             return locker;
@@ -119,7 +119,11 @@ internal static class Lockers
         sim.AddDurableService(Second, design.Database);
         var annSwitches = WatchForFailover(sim, "Ann");
         var (number, isBobEarly) = shoppers.IsStory ? (80, false) : (random.Next(100, 900), random.Chance(0.5));
-        var ann = sim.AddClient("Ann", Book);
+        var ann = sim.AddUser("Ann", async api =>
+        {
+            await Book(api);
+            return "";
+        });
         sim.AddUser("Bob", async api =>
         {
             // Whatever timeouts the design has, Bob comes at the worst moment.

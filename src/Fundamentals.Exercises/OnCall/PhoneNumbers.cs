@@ -84,6 +84,9 @@ internal static class PhoneNumbers
         {
             var first = await Task.WhenAny(pending);
             pending.Remove(first);
+            var canDoWithout = responses.Count + pending.Count >= 2;
+            if (first.IsFaulted && canDoWithout)
+                continue;
             responses.Add(await first);
         }
 
@@ -124,7 +127,10 @@ internal static class PhoneNumbers
             sim.AddDurableService(name, design.Database);
         sim.AddUser("api", async api =>
         {
+            // A second writer races with the first save, and can leave the replicas with different histories.
+            var otherSave = !shoppers.IsStory && random.Chance(0.5) ? Save("555-0102") : Task.CompletedTask;
             await Save("555-0100");
+            await otherSave;
             await Save(shoppers.IsStory ? "555-0199" : $"555-01{random.Next(10, 99)}");
             api.Note($"moves the key to {string.Join(", ", NewRing.PreferenceList(key, 3))}");
             await shoppers.Insist(api, "rebalancing", () => design.Move(api, OldRing, NewRing, key));

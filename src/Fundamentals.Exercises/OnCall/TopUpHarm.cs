@@ -41,9 +41,8 @@ internal sealed class TopUpHarm(Shoppers shoppers, TopUps.Books books)
 
         var since = Math.Max(charge.Step.Id, shoppers.Waits.LastOrDefault()?.EventsAtStart ?? 0);
         var ignored = _trace.DeliveriesTo("bank").FirstOrDefault(each => each.Id > since);
-        return HarmOf(
-            $"{sentence}.",
-            _trace.SendOf(ignored).Mark($"The bank charges nothing for this request, with the key “{KeyOf(ignored)}”."));
+        var caption = $"The bank charges nothing for this request, with the key “{KeyOf(ignored)}”.";
+        return HarmOf($"{sentence}.", _trace.SendOf(ignored).Mark(caption));
     }
 
     private static int EurosOf(Change<int> change) => change.After - change.Before;

@@ -53,7 +53,6 @@ internal static class TopUps
     {
         Original = Original,
         Scenario = RunWallet,
-        Seeds = 10,
         Promise = "a low wallet is topped up once, and holds in the end what Ann has paid and not spent",
         WhenSolved = "Here is how long Ann waits for her top-ups.",
     };
@@ -79,8 +78,9 @@ internal static class TopUps
             {
                 await app.Call(service, request);
             }
-            catch (TimeoutException)
+            catch (Exception error) when (error.IsFailedCall())
             {
+                await app.Delay(100.Milliseconds);
                 await CallUntilDone(service, request);
             }
         }
@@ -106,7 +106,8 @@ internal static class TopUps
 
     private static void RunWallet(Shoppers shoppers, Design design)
     {
-        var (sim, books) = (shoppers.Simulation, new Books(shoppers.Changes));
+        var sim = shoppers.Simulation;
+        var books = new Books(shoppers.Changes);
         var harm = new TopUpHarm(shoppers, books);
         shoppers.SetLatency(10.Milliseconds);
         sim.AddDurableService("bank", books.Bank);

@@ -1,4 +1,5 @@
 using Fundamentals.Charts.Diagrams;
+using Fundamentals.Networking;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Repairs;
@@ -55,6 +56,10 @@ internal static class Evidence
     /// <summary>Finds the first delivery of an event's message.</summary>
     public static TraceEvent ArrivalOf(this Trace trace, TraceEvent happened) => trace.Events.FirstOrDefault(other =>
         other.Kind is TraceKind.Deliver && other.Message!.Id == happened.Message?.Id);
+
+    /// <summary>Returns whether a fault kept an event's request from its handler, with an error.</summary>
+    public static bool IsRefused(this Trace trace, TraceEvent sent) => trace.Events.Any(other =>
+        other.Detail is Dropped { Reason: DropReason.Refused } && other.Message!.Id == sent.Message?.Id);
 
     public static bool IsDuplicate(this Trace trace, TraceEvent delivery) =>
         delivery.Kind is TraceKind.Deliver && trace.ArrivalOf(delivery).Id != delivery.Id;

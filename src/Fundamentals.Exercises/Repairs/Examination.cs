@@ -23,7 +23,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     private PrintedText _printed = new();
     private string? _firstPrints;
 
-    // The scenario that is being searched. The last one also prices a repair.
+    // The scenario that is being played.
     private Action<Shoppers, TDesign>? _scenario;
 
     /// <summary>Gets a number that changes with every event.</summary>
@@ -159,6 +159,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
 
     private CheckResult Pass(TDesign design, long searchedRuns, Measurement measurement)
     {
+        _scenario = exercise.Scenario;
         var evidence = searchedRuns == 0 ? null : $"Your design survived {searchedRuns:N0} runs. "
             + "That's evidence, not proof: faults lasted up to a minute, and their combinations were sampled.";
         var waits = searchedRuns == 0

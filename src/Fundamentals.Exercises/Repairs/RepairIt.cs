@@ -20,7 +20,10 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
     /// <summary>Gets what runs a design with its customers and rules. Null skips the search.</summary>
     public Action<Shoppers, TDesign>? Scenario { get; init; }
 
-    /// <summary>Gets a second scenario to search, if the first one leaves a branch of the design untried.</summary>
+    /// <summary>
+    /// Gets what to search once a design has survived the first scenario, which is small so that its failures are easy
+    /// to read. This one adds what that leaves out, such as a second writer or a warm start.
+    /// </summary>
     public Action<Shoppers, TDesign>? OtherScenario { get; init; }
 
     /// <summary>
@@ -37,8 +40,8 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
 
     public required string WhenSolved { get; init; }
 
-    /// <summary>Gets the search's number of seeds. It takes more to catch a design that relies on luck.</summary>
-    public int Seeds { get; init; } = 30;
+    /// <summary>Gets more seeds than the search's default, to catch a design that relies on luck, or null.</summary>
+    public int? Seeds { get; init; }
 
     /// <summary>Gets a node whose load from the last request a success reports, or null.</summary>
     public string? Bottleneck { get; init; }
@@ -76,11 +79,19 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
         _ when error.GetBaseException() is NotSolvedException or NotImplementedException =>
             new(Id, Title, CheckStatus.NotSolved, "Delete the throw, and run the cell to let the "
                 + $"{(Scenario is null ? "check" : "search")} try the design."),
-        StoppedException => Wrong("Your code is stuck between two awaits. Look for an infinite loop or a blocking call."),
+        _ when SimulatorLimits.AdviceIn(error) is { } advice => CannotSimulate(advice),
+
+        // A check's runs end at a deadline, so only a blocked thread can deadlock them.
+        DeadlockException or StoppedException { Reason: StopReason.Waiting } => CannotSimulate(
+            "Your code blocks the simulation's only thread. Use await instead of Wait(), Result or Thread.Sleep."),
+        StoppedException =>
+            Wrong("Your code is stuck between two awaits. Look for an infinite loop or a blocking call."),
         SimulationException { InnerException: null or SimulationException } or InvalidOperationException =>
             Wrong(error.Message),
         _ => Wrong($"Your code threw {ThrownError.Describe(error.GetBaseException())}"),
     };
 
     public CheckResult Wrong(string message) => new(Id, Title, CheckStatus.Wrong, message);
+
+    private CheckResult CannotSimulate(string advice) => new(Id, Title, CheckStatus.CannotSimulate, advice);
 }

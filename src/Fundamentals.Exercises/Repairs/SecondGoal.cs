@@ -17,15 +17,22 @@ internal sealed record SecondGoal(string Text, Func<Func<FaultSchedule, Shoppers
     /// <summary>Crashes each node in turn, and says who has to wait for it. Returns null if nobody does.</summary>
     public static string? FindWaitForAny(string[] nodes, Func<FaultSchedule, Shoppers> run)
     {
-        foreach (var node in nodes)
+        foreach (var (outage, faults) in nodes.SelectMany(OutagesOf))
         {
-            var outage = new ScheduledFault(Fault.Crash(node), TimeSpan.Zero, Shoppers.Outage);
-            var blocked = run(new(outage)).Waits.Find(wait => wait.End is null || wait.End >= Shoppers.Outage);
+            var blocked = run(faults).Waits.Find(wait => wait.End is null || wait.End >= Shoppers.Outage);
             if (blocked is not null)
-                return $"While {node} is down, {blocked.What} waits for it.";
+                return $"While {outage}, {blocked.What} waits for it.";
         }
 
         return null;
+    }
+
+    /// <summary>Lists both ways to be down: a dead machine is silent, and a dead process's host refuses.</summary>
+    public static (string Text, FaultSchedule Faults)[] OutagesOf(string node)
+    {
+        var crash = new ScheduledFault(Fault.Crash(node), TimeSpan.Zero, Shoppers.Outage);
+        var refusal = new ScheduledFault(Fault.Refuse(node), TimeSpan.Zero, Shoppers.Outage);
+        return [($"{node} is down", new(crash)), ($"{node} is down and refuses connections", new(crash, refusal))];
     }
 
     public string Judge(Func<FaultSchedule, Shoppers> run) =>

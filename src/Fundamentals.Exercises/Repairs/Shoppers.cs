@@ -42,6 +42,13 @@ internal sealed class Shoppers(Simulation sim)
     /// <summary>Gets the time between two things that a customer does.</summary>
     public TimeSpan ThinkTime { get; init; } = 100.Milliseconds;
 
+    /// <summary>Gets how long it may take until every delayed or duplicated message has arrived.</summary>
+    public TimeSpan LongestDelay => sim.Faults.Schedule.Faults
+        .Where(each => each.Fault.Kind is FaultKind.Delay or FaultKind.Duplicate)
+        .Select(each => each.Fault.Delay)
+        .DefaultIfEmpty()
+        .Max();
+
     public List<ShopperWait> Waits { get; } = [];
 
     /// <summary>Gets the requests that were served, in the order in which they ended.</summary>
@@ -97,7 +104,8 @@ internal sealed class Shoppers(Simulation sim)
     {
         var wait = Begin(client, what);
         var result = await Retry(client, request, wait);
-        (wait.End, wait.Result) = (sim.Now, result);
+        wait.End = sim.Now;
+        wait.Result = result;
         Served.Add(wait);
         return result;
     }
@@ -120,17 +128,26 @@ internal sealed class Shoppers(Simulation sim)
     }
 
     /// <summary>Runs until every customer is served, harm is done, or the deadline has passed.</summary>
-    /// <param name="aftermath">How much longer to run, if a late message or a job could still do harm.</param>
+    /// <param name="aftermath">How long to go on after the faults, if a late message or a job could do harm.</param>
     /// <param name="isSettled">What the run then waits for, if a job may still have work to finish.</param>
     public void Run(TimeSpan aftermath = default, Func<bool>? isSettled = null)
     {
         RunUntil(Deadline, AreServed);
+        Settle();
 
         // The search spreads its random faults over the run with seed 0, where they would be wasted on the aftermath.
-        if (sim.Seed > 0 && aftermath > TimeSpan.Zero)
-            RunUntil(sim.Now + WaitForStragglers() + aftermath, static () => false);
-        if (isSettled is not null && sim.Now < Deadline)
-            RunUntil(Deadline, isSettled);
+        if (sim.Seed == 0 || aftermath == TimeSpan.Zero)
+            return;
+        if (sim.Now < Deadline)
+            RunUntil(Deadline, AreNodesUp);
+        RunUntil(sim.Now + LongestDelay + aftermath, static () => false);
+        Settle();
+
+        void Settle()
+        {
+            if (isSettled is not null && sim.Now < Deadline)
+                RunUntil(Deadline, isSettled);
+        }
     }
 
     public bool AreServed()
@@ -148,9 +165,7 @@ internal sealed class Shoppers(Simulation sim)
     private bool IsWorthRetrying(Exception? error) => error is TimeoutException or UnavailableException
         || (HasFaults && error is not (null or ArgumentException or InvalidCastException or SimulationException));
 
-    // Waiting for every late message would lengthen most runs, so only those that are late by an outage count.
-    private TimeSpan WaitForStragglers() =>
-        sim.Faults.Schedule.Faults.Any(each => each.Fault.Delay >= Outage) ? Outage : TimeSpan.Zero;
+    private bool AreNodesUp() => sim.Nodes.TrueForAll(static node => node.IsRunning);
 
     private ShopperWait Begin(Client client, string what)
     {

@@ -8,7 +8,7 @@ namespace Fundamentals.Exercises.Repairs;
 /// <summary>Finds out how a customer's wait ended, or that it didn't.</summary>
 internal static class WaitEvidence
 {
-    /// <summary>Finds the client's step in which a wait's latest attempt ended, such as a response or a timeout.</summary>
+    /// <summary>Finds the client's step that ended a wait's latest attempt, such as a response or a timeout.</summary>
     /// <remarks>A client's delay leaves no event, so an attempt that ends with one has no such step.</remarks>
     public static TraceEvent LastStepOf(this Trace trace, ShopperWait wait) => trace.Events.During(wait)
         .LastOrDefault(each => each.IsStep() && each.Node == wait.Client.Name && each.At == wait.LastResultAt);
@@ -34,15 +34,18 @@ internal static class WaitEvidence
             : step.Mark($"{result} after hearing from {sources}.");
     }
 
-    /// <summary>Gives a staged run's damage, and marks the response if a customer's result has just broken a rule.</summary>
+    /// <summary>Gives a staged run's damage, and marks the response if a customer's result broke the rule.</summary>
     public static Harm BlameLastResult(Shoppers shoppers, string sentence)
     {
         var trace = shoppers.Simulation.Trace;
         var step = trace.Invariants?.Violation?.Step;
         if (step is null)
             return FindUnserved(shoppers) ?? HarmOf(sentence);
-        var wait = shoppers.Waits.FindLast(each => each.End == shoppers.Simulation.Now && trace.LastStepOf(each).Id == step);
-        return HarmOf(sentence, wait is null ? null : trace.MarkResult(wait, $"{wait.Client.Name} gets “{wait.Result}”"));
+        var now = shoppers.Simulation.Now;
+        var wait = shoppers.Waits.FindLast(each => each.End == now && trace.LastStepOf(each).Id == step);
+        return wait is null
+            ? HarmOf(sentence)
+            : HarmOf(sentence, trace.MarkResult(wait, $"{wait.Client.Name} gets “{wait.Result}”"));
     }
 
     /// <summary>Says who was still waiting for what when the run ended. Returns null if everyone was served.</summary>
@@ -89,6 +92,8 @@ internal static class WaitEvidence
             return step.Mark($"{step.Node}'s call to {step.Message!.To} times out.");
         if (step.Message?.Body is not Refusal refusal)
             return step.Mark($"{step.Node}'s attempt fails here.");
+        if (refusal.InjectedBy is not null)
+            return step.Mark($"{step.Node}'s call to {step.Message.From} fails with an error.");
 
         // The first such error is near the fault, and the last is minutes away from it.
         var first = trace.SendsTo(step.Node).During(wait).FirstOrDefault(sent => refusal.Equals(sent.Message!.Body));

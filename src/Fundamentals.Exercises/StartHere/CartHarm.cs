@@ -13,8 +13,6 @@ internal sealed class CartHarm(Shoppers shoppers, CartWatcher left, CartWatcher 
 
     private readonly Trace _trace = shoppers.Simulation.Trace;
 
-    private TraceEvent LastResponse => _trace.SendOf(_trace.DeliveriesTo("Ann").LastOrDefault());
-
     private TraceEvent LastToRight => _trace.SendsTo(Right).LastOrDefault(sent => sent.Node == Left);
 
     public Harm FindRollback()
@@ -28,22 +26,22 @@ internal sealed class CartHarm(Shoppers shoppers, CartWatcher left, CartWatcher 
             step.Mark($"right replaces {Describe(newer)} with {Describe(older)}."));
     }
 
-    public Harm FindIgnoredWrite(string cart) => HarmOf(
-        $"Ann's save of {cart} succeeded while left showed {Describe(left.Cart)}.",
-        LastResponse.Mark($"left acknowledges {cart} without showing that cart."));
+    public Harm FindIgnoredWrite(CartSave save) => HarmOf(
+        $"Ann's save of {save.Cart} succeeded while left showed {Describe(left.Cart)}.",
+        ResponseTo(save).Mark($"left acknowledges {save.Cart} without showing that cart."));
 
-    public Harm FindFailedSave(string cart)
+    public Harm FindFailedSave(CartSave save)
     {
-        var step = _trace.Events.LastOrDefault(happened => happened.IsStep() && happened.Node == "Ann");
+        var step = _trace.Events.LastOrDefault(happened => happened.IsStep() && happened.Node == save.Device);
         if (step.Message?.Body is Refusal refusal)
         {
             return HarmOf(
-                $"Ann's save of {cart} failed with “{refusal.Reason.TrimEnd('.')}”.",
-                LastResponse.Mark("left responds to Ann's save with an error."));
+                $"Ann's save of {save.Cart} failed with “{refusal.Reason.TrimEnd('.')}”.",
+                ResponseTo(save).Mark("left responds to Ann's save with an error."));
         }
 
         return HarmOf(
-            $"Ann's save of {cart} timed out.",
+            $"Ann's save of {save.Cart} timed out.",
             _trace.ArrivalOf(step).Mark("left gets Ann's save, and doesn't respond in time."));
     }
 
@@ -63,6 +61,8 @@ internal sealed class CartHarm(Shoppers shoppers, CartWatcher left, CartWatcher 
 
     private static string Describe(string? cart) => cart ?? "no books";
 
+    private TraceEvent ResponseTo(CartSave save) => _trace.SendOf(_trace.DeliveriesTo(save.Device).LastOrDefault());
+
     private HarmMark? MarkFateOfCopy()
     {
         if (left.Cart is not { } cart)
@@ -76,10 +76,10 @@ internal sealed class CartHarm(Shoppers shoppers, CartWatcher left, CartWatcher 
 
     private HarmMark? MarkLastContact(TraceEvent stored)
     {
-        if (LastToRight.Id > stored.Id)
-            return null;
-
-        var heard = _trace.DeliveriesTo(Left).FirstOrDefault(each => each.Id > stored.Id && each.Message!.From == Right);
-        return heard.Mark("left hears from right, and never sends it anything again.");
+        var since = Math.Max(stored.Id, LastToRight.Id);
+        var heard = _trace.DeliveriesTo(Left).FirstOrDefault(each => each.Id > since && each.Message!.From == Right);
+        return heard.Message?.Body is Refusal
+            ? heard.Mark("left's call to right fails with an error, and left never sends it anything again.")
+            : heard.Mark("left hears from right, and never sends it anything again.");
     }
 }

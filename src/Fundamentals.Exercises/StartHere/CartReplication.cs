@@ -14,11 +14,6 @@ internal static class CartReplication
     public const string Left = "left";
     public const string Right = "right";
 
-    private const string Saved = "saves her cart";
-
-    /// <summary>Long enough for the retry of an older write to arrive after a newer one.</summary>
-    private static readonly TimeSpan Aftermath = 3.Seconds;
-
     public static Exercise<Func<Design>> Repair() => new RepairIt<Design>(
         "0.4",
         "Make the replicas agree",
@@ -28,6 +23,7 @@ internal static class CartReplication
     {
         Original = (VersionedPrimary, VersionedReplica, cart => new Write(cart)),
         Scenario = RunVisit,
+        OtherScenario = RunTwoDevices,
         Promise = "left stores Ann's carts, and right ends up with the same one without ever going back",
         WhenSolved = "Your shop is eventually consistent, even if a node crashes.",
         SecondGoal = new("Ann can save while right is down, and the replicas stop sending once they agree", FindCost),
@@ -64,7 +60,7 @@ internal static class CartReplication
                 await caller.Call(to, request);
                 return;
             }
-            catch (TimeoutException)
+            catch (Exception error) when (error.IsFailedCall())
             {
                 await caller.Delay(1.Seconds);
             }
@@ -73,66 +69,35 @@ internal static class CartReplication
 
     private static void RunVisit(Shoppers shoppers, Design design)
     {
-        var sim = shoppers.Simulation;
-
         // Outside the story, Ann also removes books, so that a cart's size can't serve as its version.
         string[] carts = shoppers.IsStory ? ["1 book", "2 books"] : ["3 books", "5 books", "4 books"];
 
         // The long pause lets a periodic job send each cart, and the short one makes their copies overlap.
         var pause = shoppers.IsStory ? 6.Seconds : 8.Milliseconds;
-        var left = new CartWatcher(sim, Left, carts);
-        var right = new CartWatcher(sim, Right, carts);
-        var harm = new CartHarm(shoppers, left, right);
-        var latestCart = carts[0];
-        var isWriteIgnored = false;
+        var shop = new CartShop(shoppers, design, carts);
+        shoppers.Simulation.AddUser("Ann", ann => shop.SaveEach(ann, carts, pause));
+        shop.Run();
+    }
 
-        shoppers.SetLatency(1.Milliseconds);
-        sim.AddDurableService(Left, design.Primary);
-        sim.AddDurableService(Right, design.Replica);
-        var user = sim.AddUser("Ann", async ann =>
-        {
-            foreach (var cart in carts)
-            {
-                if (cart != carts[0])
-                    await ann.Delay(pause);
-                latestCart = cart;
-                await ann.Call(Left, design.CreateWrite(cart));
-                isWriteIgnored |= !left.HasHeld(cart);
-            }
-
-            return Saved;
-        });
-
-        shoppers.Never("right goes back to an older cart", HasRightGoneBack, harm.FindRollback);
-        shoppers.Never(
-            "left acknowledges a cart that it hasn't stored",
-            () => isWriteIgnored,
-            () => harm.FindIgnoredWrite(latestCart));
-        shoppers.Eventually(
-            "Ann can save when nothing fails",
-            () => shoppers.HasFaults || user.Result == Saved,
-            () => harm.FindFailedSave(latestCart));
-        shoppers.Eventually("the replicas agree", Agree, harm.FindDisagreement);
-        shoppers.Outcome = () => $"left holds {left.Cart ?? "no books"}, and right holds {right.Cart ?? "no books"}";
-        shoppers.Run(Aftermath, isSettled: Agree);
-
-        bool Agree() => left.Cart == right.Cart;
-
-        bool HasRightGoneBack()
-        {
-            left.Observe();
-            right.Observe();
-
-            // A late duplicate of Ann's own request takes left back, and then right has to follow.
-            return right.HasGoneBack && !left.HasGoneBack;
-        }
+    // The first cart warms up the replicas. The phone's cart reaches left while the second one's copy is in flight.
+    private static void RunTwoDevices(Shoppers shoppers, Design design)
+    {
+        var sim = shoppers.Simulation;
+        var pause = 100.Milliseconds;
+        var phoneStarts = pause + (3 * CartShop.MessageTime);
+        var shop = new CartShop(shoppers, design, ["1 book", "2 books", "3 books"]);
+        sim.AddUser("Ann", ann => shop.SaveEach(ann, ["1 book", "2 books"], pause));
+        sim.AddUser("Ann's phone", after: phoneStarts, phone => shop.SaveEach(phone, ["3 books"], pause));
+        shop.Run();
     }
 
     private static string? FindCost(Func<FaultSchedule, Shoppers> run)
     {
-        var outage = new FaultSchedule(new ScheduledFault(Fault.Crash(Right), TimeSpan.Zero, Shoppers.Outage));
-        if (run(outage).Simulation.Clients[0].Result != Saved)
-            return "Her save fails without right.";
+        foreach (var outage in SecondGoal.OutagesOf(Right))
+        {
+            if (run(outage.Faults).Simulation.Clients[0].Result != CartShop.Saved)
+                return $"Her save fails while {outage.Text}.";
+        }
 
         var sim = run(FaultSchedule.Empty).Simulation;
         var idleFrom = sim.Now + 1.Minutes;

@@ -26,7 +26,7 @@ internal sealed class CatchUpJudge(CatchUpRun run)
         {
             LeftSimulationException or DeadlockException => new(text, "Your store blocks the simulation, so no "
                 + "message can arrive and the clock can't advance. Return from the handler: use node.SetTimer instead "
-                + "of sleeping, and messages instead of locks or tasks.") { IsEnough = true },
+                + "of sleeping, and messages instead of locks or tasks.") { IsEnough = true, CannotSimulate = true },
             { InnerException: NeverReturnsException } => new(text, "Your store sends in an infinite loop. The "
                 + "acknowledgment can't arrive until the handler returns, so send once, set a timer and retry from "
                 + "TimerFired."),

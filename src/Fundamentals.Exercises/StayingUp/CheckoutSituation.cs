@@ -37,7 +37,14 @@ internal sealed record CheckoutSituation(string Name, int Customers, Health Stoc
         {
             Hiccups = [Health.Hanging],
         },
+        new("One connection in 20 to delivery breaks", CustomersPerHiccup, Health.Normal, Health.Normal)
+        {
+            Hiccups = [Health.Disconnecting],
+        },
+        new("Delivery refuses connections", Few, Health.Normal, Health.Refusing),
         new("Stock reserves, and then responds with 500", Few, Health.Broken, Health.Normal),
+        new("Stock reserves, and then the connection breaks", Few, Health.Disconnecting, Health.Normal),
+        new("Stock refuses connections", Few, Health.Refusing, Health.Normal),
         new("Stock hangs", Few, Health.Hanging, Health.Normal),
     ];
 
@@ -72,6 +79,13 @@ internal sealed record Health(TimeSpan RoundTrip, HttpStatusCode Status = HttpSt
     public static readonly Health Hanging = new(5.Seconds);
     public static readonly Health Unavailable = Normal with { Status = HttpStatusCode.ServiceUnavailable };
     public static readonly Health Broken = Normal with { Status = HttpStatusCode.InternalServerError };
+    public static readonly Health Refusing = Normal with { ConnectionError = "is refused" };
+    public static readonly Health Disconnecting = Normal with { ConnectionError = "loses its connection" };
 
     public bool Works => this == Normal || this == Slow;
+
+    /// <summary>Gets what a picture says about a request that doesn't work.</summary>
+    public string Failure => ConnectionError ?? (this == Hanging ? "hangs" : $"responds with {(int)Status}");
+
+    private string? ConnectionError { get; init; }
 }

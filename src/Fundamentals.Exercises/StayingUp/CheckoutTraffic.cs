@@ -1,6 +1,7 @@
 using System.Net;
 using Fundamentals.Charts.Diagrams;
 using Fundamentals.Exercises.Repairs;
+using Fundamentals.Faults;
 using Fundamentals.Integrations;
 using Fundamentals.Simulator;
 
@@ -54,6 +55,8 @@ internal sealed class CheckoutTraffic
         AddCustomers(CheckoutSituation.Healthy with { Customers = situation.WarmUp }, TimeSpan.Zero);
         var visits = AddCustomers(situation, warmUpLength);
         _watch(_sim);
+        using var stockOutage = situation.Stock == Health.Refusing ? _sim.Faults.Refuse("stock") : null;
+        using var deliveryOutage = situation.Delivery == Health.Refusing ? _sim.Faults.Refuse("delivery") : null;
         _sim.RunFor(warmUpLength + SituationLength);
         return visits;
     }
@@ -80,9 +83,11 @@ internal sealed class CheckoutTraffic
             visit.Page = reply.Payload.Text;
     }
 
-    private static async Task<HttpReply> Respond(Service app, Health health, string text)
+    private async Task<HttpReply> Respond(Service app, Health health, string text)
     {
         await app.Delay(health.RoundTrip - 2 * OneWay);
+        if (health == Health.Disconnecting)
+            _sim.Faults.Begin(Fault.FailResponse(app.Name, "shop"));
         return health.Status is HttpStatusCode.OK ? HttpReply.OfText(text) : HttpReply.Of((int)health.Status);
     }
 

@@ -82,8 +82,8 @@ internal static class CheckoutVerdict
         void AddBar(string name, (TimeSpan SentAfter, Health Health) request, string success, bool isHarm)
         {
             var health = request.Health;
-            var failure = health == Health.Hanging ? "hangs" : $"responds with {(int)health.Status}";
-            bars.Add(new(heading, name, request.SentAfter + health.RoundTrip, health.Works ? success : failure)
+            var outcome = health.Works ? success : health.Failure;
+            bars.Add(new(heading, name, request.SentAfter + health.RoundTrip, outcome)
             {
                 From = request.SentAfter,
                 Depth = 1,

@@ -21,7 +21,7 @@ internal static class FlashSale
     public static Exercise<Func<Action<Service>>> Repair() => new RepairIt<Action<Service>>(
         "16.4",
         "Repair the flash sale",
-        "Which decision does the loop fail to repeat? And when a save is refused, whose write may have changed the "
+        "Which decision does the loop fail to repeat? And when a save conflicts, whose write may have changed the "
             + "version?",
         "Every attempt has to find out from the document alone whether this order already has a copy, even if "
             + "another customer has bought one since, and even if none is left.",
@@ -31,7 +31,6 @@ internal static class FlashSale
         Original = SaleServer,
         Scenario = RunSale,
         Measure = RunRush,
-        Seeds = 10,
         Promise = Promise,
         WhenSolved = "A version says that the document has changed, but not who changed it. That takes a record of "
             + "the order in the same write.",
@@ -57,7 +56,7 @@ internal static class FlashSale
         {
             return await caller.Call<bool>(StoreName, new SaveBook(book), timeout: 200.Milliseconds);
         }
-        catch (TimeoutException)
+        catch (Exception error) when (error.IsFailedCall())
         {
             return await caller.Call<bool>(StoreName, new SaveBook(book));
         }
@@ -69,15 +68,23 @@ internal static class FlashSale
 
         // With one copy each, a retry can meet both another customer's save and an empty shelf.
         var copies = shoppers.IsStory ? Customers : shoppers.Random.Pick<int>([Customers - 1, Customers + 1]);
+
+        // An earlier order leaves its traces in the document, and in one server's memory.
+        var isWarm = !shoppers.IsStory && shoppers.Random.Chance(0.5);
+        var start = isWarm ? shoppers.ThinkTime : TimeSpan.Zero;
+        if (isWarm)
+            copies++;
         shoppers.SetLatency(10.Milliseconds);
         var shop = new FlashSaleShop(shoppers, server, copies);
-        sim.AddUser("Ann", ann => shop.Buy(ann, "order 7", firstServer: 0));
-        sim.AddUser("Bob", after: 5.Milliseconds, bob => shop.Buy(bob, "order 8", firstServer: 1));
+        if (isWarm)
+            sim.AddUser("Maya", maya => shop.Buy(maya, "order 6", firstServer: 0));
+        sim.AddUser("Ann", after: start, ann => shop.Buy(ann, "order 7", firstServer: 0));
+        sim.AddUser("Bob", after: start + 5.Milliseconds, bob => shop.Buy(bob, "order 8", firstServer: 1));
         shoppers.Outcome = () => $"{sim.Outcome}. The stock went from {copies} to {shop.Stock}";
         shoppers.Run(Aftermath);
     }
 
-    // The search's two customers can't use up a loop's attempts, or push an order out of a list of recent ones.
+    // The search's few customers can't use up a loop's attempts, or push an order out of a list of recent ones.
     private static Measurement RunRush(Action<Service> server, Action<Simulation> watch)
     {
         var (shoppers, summary) = PlayRush(server, watch);

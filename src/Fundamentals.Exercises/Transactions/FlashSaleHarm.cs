@@ -88,7 +88,7 @@ internal sealed class FlashSaleHarm(Shoppers shoppers, int copies, Func<int> rea
         var occasion = step switch
         {
             { Kind: TraceKind.Deliver, Message.Body: BookDocument } => $" after loading “{step.Label()}”",
-            { Message: { From: FlashSaleShop.StoreName, Body: false } } => " after a refused save",
+            { Message: { From: FlashSaleShop.StoreName, Body: false } } => " after a conflict",
             _ => "",
         };
         return response.Mark($"{response.Node} tells {order.Client.Name} “{order.Result}”{occasion}.");

@@ -23,6 +23,7 @@ public sealed class PriceCacheRepairTests() : RepairTests<Action<Service>>(Chapt
         ["a double delete"] = (OldPrice, app => Removals(app, count: 2)),
         ["local versions and a one-way broadcast"] = (OldPrice, app => LocalVersions(app, awaitsPeer: false)),
         ["a new key only on the other server"] = (OldPrice, NewKeyOnlyOnPeer),
+        ["pushing rows without comparing versions"] = (OldPrice, PushWithoutVersions),
         ["write-through"] = (OldPrice, app => WriteThrough(app, comparesVersions: false)),
         ["a new version before the commit"] = (OldPrice, app => SharedVersion(app, RenewAndCommit)),
         ["the last version if Redis is silent"] = (OldPrice, app => SharedVersion(app, CommitAndRenew, guesses: true)),
@@ -34,6 +35,8 @@ public sealed class PriceCacheRepairTests() : RepairTests<Action<Service>>(Chapt
         [StartingBug] = ["Ann's page showed 20 EUR .* 25 EUR", "Send Server A: .*Maya", "Send Server B: .*20 EUR"],
         ["an awaited removal"] =
             ["Ann's reload showed 20 EUR", "Send Server A", "Deliver Server B: .*after the change"],
+        ["pushing rows without comparing versions"] =
+            ["25 EUR from Server B after Leo had saved 30", "Deliver Server B: .*gets 25", "Send Server B"],
         ["saving nothing"] = ["the database had 20 EUR", "Send Server A"],
     };
 
@@ -158,6 +161,23 @@ public sealed class PriceCacheRepairTests() : RepairTests<Action<Service>>(Chapt
             await app.Call("Database", change);
             cache.Remove(version);
             await app.Call(PeerOf(app), "invalidate");
+        });
+    }
+
+    private static void PushWithoutVersions(Service app)
+    {
+        PriceRow? held = null;
+        app.Map((PriceRow row) => { held = row; });
+        app.Map(async (GetPrice query) =>
+        {
+            var row = held ?? await app.Call<PriceRow>("Database", query);
+            held ??= row;
+            return held;
+        });
+        app.Map(async (SetPrice change) =>
+        {
+            held = await app.Call<PriceRow>("Database", change);
+            await app.Call(PeerOf(app), held);
         });
     }
 

@@ -1,4 +1,5 @@
 using Fundamentals.Exercises.Tests.Repairs;
+using Fundamentals.Histories;
 using Fundamentals.Simulator;
 using Parts = (
     System.Func<Fundamentals.Simulator.Client, string, System.Collections.Generic.Dictionary<string, int>,
@@ -42,6 +43,9 @@ public sealed class StickyRepairTests() : RepairTests<Parts>(Chapter04.RepairSti
         ["only the first save's token"] = (Later, (SaveFirstToken, LoadWithToken, Database(_ => Task.CompletedTask))),
         ["dropping a token that a replica has reached"] = (Later,
             (SaveAsync, LoadAndDropToken, Database(_ => Task.CompletedTask))),
+        ["counting her own saves"] = (Later, (SaveAndCount, LoadWithToken, Database(_ => Task.CompletedTask))),
+        ["a fallback without the token after an error"] = (Vanishes,
+            (SaveAsync, LoadAnyAfterAnError, Database(_ => Task.CompletedTask))),
         ["refusing a second save"] = ("isn't served", (SaveOnce, LoadWithToken, Database(_ => Task.CompletedTask))),
         ["a constant"] = (Vanishes, Original with { Load = (_, _) => Task.FromResult("Oak St") }),
         ["refusing to load"] = ("served",
@@ -107,6 +111,24 @@ public sealed class StickyRepairTests() : RepairTests<Parts>(Chapter04.RepairSti
 
     private static async Task SaveFirstToken(Client app, string address, Dictionary<string, int> cookies) =>
         cookies.TryAdd("token", (await app.Call<Copy>("Primary", address)).Position);
+
+    private static async Task SaveAndCount(Client app, string address, Dictionary<string, int> cookies)
+    {
+        var saved = await app.Call<Copy>("Primary", address);
+        cookies["token"] = cookies.TryGetValue("token", out var token) ? token + 1 : saved.Position;
+    }
+
+    private static async Task<string> LoadAnyAfterAnError(Client app, Dictionary<string, int> cookies)
+    {
+        try
+        {
+            return await LoadFrom(200, "Primary")(app, cookies);
+        }
+        catch (UnavailableException)
+        {
+            return await LoadFrom(200, B)(app, cookies);
+        }
+    }
 
     private static Task SaveOnce(Client app, string address, Dictionary<string, int> cookies) =>
         cookies.Count == 0 ? SaveAsync(app, address, cookies) : Task.FromException(new TimeoutException());

@@ -19,6 +19,8 @@ public sealed class SearchPageTests
         ["LIFO"] = new Design { Workers = 4, IsLifo = true }.Start,
         ["a patient bulkhead"] = new Design { Workers = 24, QueueLimit = 0, CallTimeout = 5.Seconds }.Start,
         ["locks with a deadline"] = WaitForALock,
+        ["a counted lock"] = WaitForASlot,
+        ["catching only timeouts"] = (Model with { CatchesErrors = false }).Start,
         ["only shedding"] = new Design { MaxWait = 0.5.Seconds }.Start,
         ["the chapter's server"] = new Design { Workers = 10, MaxWait = 0.5.Seconds }.Start,
         ["more workers"] = new Design { Workers = 1000 }.Start,
@@ -58,6 +60,7 @@ public sealed class SearchPageTests
     [InlineData("a timeout of 0.5 s")]
     [InlineData("a bounded queue")]
     [InlineData("LIFO")]
+    [InlineData("a counted lock")]
     [InlineData("a patient bulkhead")]
     [InlineData("locks with a deadline")]
     [Trait("Runs", "InCi")]
@@ -81,6 +84,7 @@ public sealed class SearchPageTests
     [InlineData("a medium bulkhead", "sends them errors")]
     [InlineData("a large bulkhead", "the database's own queue")]
     [InlineData("two workers", "sends them errors")]
+    [InlineData("catching only timeouts", "an error that it doesn't catch")]
     [InlineData("no timeout", "a lost query")]
     [InlineData("made-up results", "without the database's results")]
     [InlineData("rejecting everyone", "sends them errors")]
@@ -94,11 +98,59 @@ public sealed class SearchPageTests
         Assert.NotNull(result.Chart);
     }
 
+    [Fact]
+    public void Check_ASemaphore_CannotBeSimulatedAndEarnsNoTick()
+    {
+        using var folder = new Folder();
+
+        var result = Chapter08.RepairSearchPage.Check(() => WaitForASemaphore, folder.Options);
+
+        Assert.Equal(CheckStatus.CannotSimulate, result.Status);
+        Assert.Matches("^○ Can't simulate this: 8.4 .*\n.*TryLock", $"{result}");
+        Assert.Contains("Can't simulate this</strong>", ExerciseHtml.Of(result));
+        Assert.Empty(folder.Progress.Read().Solved);
+
+        static void WaitForASemaphore(Service app) => app.Map(async (SearchRequest _) =>
+        {
+            using var slots = new SemaphoreSlim(0);
+            await slots.WaitAsync(1.Hours, CancellationToken.None);
+        });
+    }
+
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public void Check_AnAnswerThatAnEarlierReleaseAccepted_FailsButKeepsItsTick()
+    {
+        using var folder = new Folder();
+        folder.Progress.MarkSolved("8.4");
+
+        var result = Chapter08.RepairSearchPage.Check(() => Designs["catching only timeouts"], folder.Options);
+
+        Assert.Contains("refuses connections", result.Tried);
+        Assert.Equal(["8.4"], folder.Progress.Read().Solved);
+    }
+
     private static CheckResult Check(Action<Service> server)
     {
         using var folder = new Folder();
         return Chapter08.RepairSearchPage.Check(() => server, folder.Options);
     }
+
+    private static void WaitForASlot(Service app) => app.Map(async (SearchRequest request) =>
+    {
+        using var slot = await app.TryLock("search", slots: 4, timeout: 1.Seconds);
+        try
+        {
+            if (slot is null)
+                request.Respond(HttpStatusCode.ServiceUnavailable);
+            else
+                request.Respond(HttpStatusCode.OK, await app.Call<string>("Database", request.Query));
+        }
+        catch (Exception error) when (error.IsFailedCall())
+        {
+            request.Respond(HttpStatusCode.ServiceUnavailable);
+        }
+    });
 
     private static void WaitForALock(Service app)
     {
@@ -112,7 +164,7 @@ public sealed class SearchPageTests
                 using (await app.Lock(received % 4, deadline.Token))
                     request.Respond(HttpStatusCode.OK, await app.Call<string>("Database", request.Query));
             }
-            catch (Exception error) when (error is TimeoutException or OperationCanceledException)
+            catch (Exception error) when (error.IsFailedCall())
             {
                 request.Respond(HttpStatusCode.TooManyRequests);
             }
@@ -125,6 +177,8 @@ public sealed class SearchPageTests
         public int Workers { get; init; } = 50;
 
         public int QueueLimit { get; init; } = int.MaxValue;
+
+        public bool CatchesErrors { get; init; } = true;
 
         public bool IsLifo { get; init; }
 
@@ -160,7 +214,7 @@ public sealed class SearchPageTests
                 else
                     request.Respond(HttpStatusCode.OK, await app.Call<string>("Database", request.Query, CallTimeout));
             }
-            catch (TimeoutException)
+            catch (Exception error) when (CatchesErrors ? error.IsFailedCall() : error is TimeoutException)
             {
                 request.Respond(HttpStatusCode.ServiceUnavailable);
             }

@@ -16,7 +16,6 @@ public sealed class PaymentRepairTests() : RepairTests<Parts>(Chapter01.RepairPa
         ["a unique key"] = (Retry(200), PassOn, ChargeOnce),
         ["a unique key, without retries"] = (CallOnce, PassOn, ChargeOnce),
         ["giving up with any exception"] = (CallOrThrow, PassOn, ChargeOnce),
-        ["catching the ledger's error"] = (CallOnce, IgnoreError<UnavailableException>, InsertOrThrow),
         ["a cache of finished keys"] = (Retry(200), Remember(isEarly: false), ChargeOnce),
     };
 
@@ -27,6 +26,9 @@ public sealed class PaymentRepairTests() : RepairTests<Parts>(Chapter01.RepairPa
         ["a flag in memory"] = ("charged twice", (CallOnce, Remember(isEarly: false), Charge)),
         ["a key that's saved too early"] = ("without a charge", (Retry(200), Remember(isEarly: true), ChargeOnce)),
         ["keys that expire"] = ("charged twice", (Retry(200), PassOn, ChargeOncePerSeconds)),
+        ["taking any error for a duplicate"] = ("without a charge",
+            (CallOnce, IgnoreError<UnavailableException>, InsertOrThrow)),
+        ["comparing only with the last key"] = ("charged twice", (CallOnce, PassOn, ChargeUnlessLast)),
         ["asking first"] = ("charged twice", (Retry(200), AskFirst, Charge)),
         ["not waiting for the ledger"] = ("without a charge",
             (Retry(200), app => app.Map((string key) => app.Send("ledger", key)), ChargeOnce)),
@@ -44,11 +46,12 @@ public sealed class PaymentRepairTests() : RepairTests<Parts>(Chapter01.RepairPa
         ["a key that's saved too early"] =
         [
             "confirmed order 7 .* no charge",
-            "Send pay-1: .*doesn't get it",
+            "Send pay-1: .*is refused",
             "Send pay-1: .*without calling the ledger",
         ],
         ["not waiting for the ledger"] = ["no charge", "Send pay-1: .*doesn't get it", "Send pay-1: .*responds while"],
-        ["one charge in all"] = ["order 8 .* only “order 7”", "Deliver ledger: .*doesn't add", "Send pay-1"],
+        ["taking any error for a duplicate"] = ["no charge", "Send pay-1: .*is refused", "Send pay-1: .*responds"],
+        ["one charge in all"] = ["order 7 .* only “order 6”", "Deliver ledger: .*doesn't add", "Send pay-1"],
         ["refusing everyone"] = ["waiting for Ann's payment.*“pay-1 failed: No”", "Send pay-1: .*error"],
     };
 
@@ -168,6 +171,9 @@ public sealed class PaymentRepairTests() : RepairTests<Parts>(Chapter01.RepairPa
 
     private static void ChargeOnce(Service db, List<string> charges) =>
         db.Map((string key) => Add(charges, key, !charges.Contains(key)));
+
+    private static void ChargeUnlessLast(Service db, List<string> charges) =>
+        db.Map((string key) => Add(charges, key, charges.LastOrDefault() != key));
 
     private static void ChargeOncePerSeconds(Service db, List<string> charges)
     {

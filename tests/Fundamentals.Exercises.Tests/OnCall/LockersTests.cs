@@ -1,6 +1,7 @@
 using Fundamentals.Exercises.Tests.Repairs;
 using Fundamentals.Histories;
 using Fundamentals.Simulator;
+using Booking = System.Func<Fundamentals.Simulator.Client, string, System.Threading.Tasks.Task<int>>;
 using Bookings = System.Collections.Generic.IReadOnlyList<(string Parcel, int Locker)>;
 using Parts = (
     System.Func<Fundamentals.Simulator.Client, string, System.Threading.Tasks.Task<int>> BookLocker,
@@ -57,16 +58,25 @@ public sealed class LockersTests() : RepairTests<Parts>(Chapter18.RepairLockers,
         Assert.Contains(verdict, Check(Sound[design]).Message);
 
     [Fact]
+    [Trait("Runs", "InCi")]
+    public void Check_FailingOverOnlyAfterATimeout_MissesTheSecondGoal()
+    {
+        var result = Check(Sound["odd and even"] with { BookLocker = FailOver(500, onErrors: false) });
+
+        Assert.Contains("While db 1 is down and refuses connections, Ann's locker waits", result.Message);
+    }
+
+    [Fact]
     public void Logs_ShowBothCustomersGettingLockerOne() =>
         Assert.Matches("(?s)Ann's locker: 1 .*timed out.*Bob's locker: 1 ", Chapter18.LockerLogs);
 
-    private static Func<Client, string, Task<int>> FailOver(int timeoutMs) => async (api, parcel) =>
+    private static Booking FailOver(int timeoutMs, bool onErrors = true) => async (api, parcel) =>
     {
         try
         {
             return await api.Call<int>("db 1", parcel, timeout: timeoutMs.Milliseconds);
         }
-        catch (TimeoutException)
+        catch (Exception error) when (onErrors ? error.IsFailedCall() : error is TimeoutException)
         {
             return await api.Call<int>("db 2", parcel, timeout: timeoutMs.Milliseconds);
         }

@@ -10,13 +10,13 @@ public sealed class VerdictTests
     {
         var processedKeys = Enumerable.Range(0, 1000).Select(number => $"order {number}").ToHashSet();
 
-        var message = Check(Pay, (db, charges) => db.Map((Order order) =>
+        var result = Check(Pay, (db, charges) => db.Map((Order order) =>
         {
             if (processedKeys.Add(order.Key))
                 charges.Add(order.Key);
         }));
 
-        Assert.StartsWith("Move “processedKeys”", message);
+        Assert.StartsWith("Move “processedKeys”", result.Message);
         Assert.Equal(1000, processedKeys.Count);
     }
 
@@ -25,9 +25,9 @@ public sealed class VerdictTests
     {
         List<string> servers = ["ledger"];
 
-        var message = Check((shop, key) => shop.Call(servers[0], new Order(key)), ChargeEveryTime);
+        var result = Check((shop, key) => shop.Call(servers[0], new Order(key)), ChargeEveryTime);
 
-        Assert.Contains("Invariant broken: an order is charged twice", message);
+        Assert.Contains("Invariant broken: an order is charged twice", result.Message);
     }
 
     [Fact]
@@ -35,9 +35,9 @@ public sealed class VerdictTests
     {
         var timeouts = 0;
 
-        var message = Check(PayAndCount, ChargeEveryTime);
+        var result = Check(PayAndCount, ChargeEveryTime);
 
-        Assert.StartsWith("Move “timeouts”", message);
+        Assert.StartsWith("Move “timeouts”", result.Message);
 
         async Task PayAndCount(Client shop, string key)
         {
@@ -56,14 +56,15 @@ public sealed class VerdictTests
     [Fact]
     public void Check_AHandlerThatThrows_NamesWhatItsCallerGets()
     {
-        var message = Check(Pay, (db, charges) => db.Map((Order order) =>
+        var result = Check(Pay, (db, charges) => db.Map((Order order) =>
         {
             if (charges.Contains(order.Key))
                 throw new System.Data.DuplicateNameException("Duplicate key");
             charges.Add(order.Key);
         }));
 
-        Assert.Matches("ledger throws DuplicateNameException .*line .*Duplicate key.* as an UnavailableException", message);
+        Assert.Matches(
+            "ledger throws DuplicateNameException .*line .*Duplicate key.* as an UnavailableException", result.Message);
     }
 
     [Theory]
@@ -72,15 +73,15 @@ public sealed class VerdictTests
     [InlineData("after a timeout")]
     public void Check_ARealDelay_SaysWhatToUse(string place)
     {
-        var message = place switch
+        var result = place switch
         {
             "in a service" => Check(Pay, (db, _) => db.Map(async (Order _) => await WaitForReal())),
             "in a request" => Check((_, _) => WaitForReal(), ChargeEveryTime),
             _ => Check(PayOrWait, ChargeEveryTime),
         };
 
-        Assert.Contains(".Delay", message);
-        Assert.DoesNotContain("Invariant broken", message);
+        Assert.Contains(".Delay", result.Message);
+        Assert.Equal(CheckStatus.CannotSimulate, result.Status);
 
         static async Task WaitForReal() => await Task.Delay(1.Hours, CancellationToken.None);
 
@@ -102,10 +103,10 @@ public sealed class VerdictTests
     private static void ChargeEveryTime(Service db, List<string> charges) =>
         db.Map((Order order) => charges.Add(order.Key));
 
-    private static string Check(Func<Client, string, Task> pay, Action<Service, List<string>> ledger)
+    private static CheckResult Check(Func<Client, string, Task> pay, Action<Service, List<string>> ledger)
     {
         using var folder = new Folder();
-        return Chapter01.RepairPayments.Check(() => (pay, _ => { }, ledger), folder.Options).Message;
+        return Chapter01.RepairPayments.Check(() => (pay, _ => { }, ledger), folder.Options);
     }
 
     private sealed record Order(string Key);

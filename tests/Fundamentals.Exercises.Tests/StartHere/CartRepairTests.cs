@@ -32,6 +32,8 @@ public sealed class CartRepairTests() : RepairTests<Parts>(Chapter00.RepairCart,
         ["resending once"] = (Agree,
             new Design { AddJobs = (db, held) => db.OnStart(() => db.Send("right", held())) }.Build()),
         ["awaiting the retries"] = (Agree, new Design { WaitsForRight = true }.Build()),
+        ["retrying only timeouts"] = (Agree, (Model with { RetriesErrors = false }).Build()),
+        ["a flag that any acknowledgment clears"] = (Agree, Model.Build() with { Primary = ResendIfDirty }),
         ["ten attempts"] = (Agree, (Model with { Attempts = 10 }).Build()),
         ["right fetches at its start"] = (Agree, new Design { Fetch = (db, fetch) => db.OnStart(fetch) }.Build()),
         ["no version check"] = (GoesBack, (Model with { IsNewer = (_, _) => true }).Build()),
@@ -48,6 +50,7 @@ public sealed class CartRepairTests() : RepairTests<Parts>(Chapter00.RepairCart,
         [StartingBug] =
             ["1 book on left, but no books on right.*last tried .* at 1 ms"],
         ["awaiting the retries"] = ["no books on right.*last tried"],
+        ["retrying only timeouts"] = ["2 books on left, but 1", "Deliver left", "Deliver left: .*fails with an error"],
         ["no version check"] = ["from 3 books to no books", "Deliver right: .*stores 3", "Deliver right: .*replaces"],
         ["the larger cart wins"] = ["4 books on left, but 5", "Deliver left", "Deliver right: right gets 4 books"],
         ["ignoring writes"] = ["save of 1 book succeeded", "Send left"],
@@ -68,7 +71,7 @@ public sealed class CartRepairTests() : RepairTests<Parts>(Chapter00.RepairCart,
     {
         Assert.Contains("Second goal met", Check(Model.Build()).Message);
         Assert.Contains("still sending", Check(Periodic.Build()).Message);
-        Assert.Contains("fails without right", Check((Model with { WaitsForRight = true }).Build()).Message);
+        Assert.Contains("fails while right is down", Check((Model with { WaitsForRight = true }).Build()).Message);
     }
 
     private static void PrimaryWithDirtyFlag(Service db)
@@ -89,13 +92,34 @@ public sealed class CartRepairTests() : RepairTests<Parts>(Chapter00.RepairCart,
         db.Show(() => held);
     }
 
+    private static void ResendIfDirty(Service db)
+    {
+        var held = new Copy("", Version: 0);
+        var isDirty = false;
+        db.Map((Save save) =>
+        {
+            held = new Copy(save.Value, held.Version + 1);
+            isDirty = true;
+            _ = PushAsync();
+        });
+        db.OnStart(() => isDirty ? PushAsync() : Task.CompletedTask);
+        db.Show(() => held);
+
+        async Task PushAsync()
+        {
+            await DeliverAsync(db, held);
+            isDirty = false;
+        }
+    }
+
     private static void RefusingPrimary(Service db)
     {
         db.Map((Save _) => Task.FromException(new TimeoutException()));
         db.Show(() => "empty");
     }
 
-    private static async Task DeliverAsync(Service db, Copy copy, int attempts = int.MaxValue)
+    private static async Task DeliverAsync(
+        Service db, Copy copy, int attempts = int.MaxValue, bool retriesErrors = true)
     {
         for (var attempt = 0; attempt < attempts; attempt++)
         {
@@ -104,7 +128,7 @@ public sealed class CartRepairTests() : RepairTests<Parts>(Chapter00.RepairCart,
                 await db.Call("right", copy);
                 return;
             }
-            catch (TimeoutException)
+            catch (Exception error) when (retriesErrors ? error.IsFailedCall() : error is TimeoutException)
             {
                 await db.Delay(1.Seconds);
             }
@@ -119,6 +143,8 @@ public sealed class CartRepairTests() : RepairTests<Parts>(Chapter00.RepairCart,
     private sealed record Design
     {
         public int Attempts { get; init; } = int.MaxValue;
+
+        public bool RetriesErrors { get; init; } = true;
 
         public bool WaitsForRight { get; init; }
 
@@ -136,7 +162,7 @@ public sealed class CartRepairTests() : RepairTests<Parts>(Chapter00.RepairCart,
             db.Map((Save save) =>
             {
                 held = new Copy(save.Value, held.Version + 1);
-                var delivery = DeliverAsync(db, held, Attempts);
+                var delivery = DeliverAsync(db, held, Attempts, RetriesErrors);
                 return WaitsForRight ? delivery : Task.CompletedTask;
             });
             db.Map("read", () => held);

@@ -58,13 +58,20 @@ public sealed class CatchUpTests() : AnswerTests<Func<string, CatchUpAnswer>>(Ch
         (
             "sends in an infinite loop … Node left failed at 00:00:00.0110000: NeverReturnsException: The handler sent 10,000 messages without returning.",
             Make(other => new SendsInALoop(other))),
-        (
-            "Your store blocks the simulation, so no message can arrive … Node left blocks the simulation's thread at 00:00:00.0110000",
-            Make(other => new Waiting(other, _ => new SemaphoreSlim(0).Wait(CancellationToken.None)))),
         ("recursed until it ran out of stack", Make(other => new CallsItself(other))),
         ("not when she writes to right", Make(other => new FromLeftOnly(other))),
         ("returned null", _ => null!),
     ];
+
+    [Fact]
+    public void Check_AStoreThatBlocks_CannotBeSimulated()
+    {
+        var result = Check(Make(other => new Waiting(other, _ => new SemaphoreSlim(0).Wait(CancellationToken.None))));
+
+        Assert.Equal(CheckStatus.CannotSimulate, result.Status);
+        Assert.StartsWith("Your store blocks the simulation", result.Message);
+        Assert.StartsWith("Node left blocks the simulation's thread at 00:00:00.0110000", result.Got);
+    }
 
     // No work and no wait is too much, however slow the machine.
     protected override CheckOptions Options => Within(int.MaxValue, int.MaxValue);

@@ -33,7 +33,7 @@ public sealed class FlashSaleRepairTests() : RepairTests<Action<Service>>(Chapte
         ["only the last order"] =
             ["Ann's order took a copy, but Ann heard “sold out”", "Send web 1", "Send web 2: .*v3, order 8”"],
         ["the stock before the order"] = ["Ann's order took a copy", "Send web 1", "Send web 2: .*order 7, order 8”"],
-        ["a conflict means bought"] = ["from 2 to 1", "Send web 1", "Send web 2: .*Bob “bought” after a refused save"],
+        ["a conflict means bought"] = ["from 2 to 1", "Send web 1", "Send web 2: .*Bob “bought” after a conflict"],
         ["a conflict means sold out"] = ["Bob heard “sold out”.* 1 left", "Send web 2"],
         ["giving up without an error"] = ["Bob's order .* “gave up”", "Send web 2"],
     };
