@@ -77,13 +77,13 @@ internal static class PriceCache
         shoppers.Run();
     }
 
-    // Bob warms up both caches, and then each server gets a new price at almost the same time.
+    // Bob warms up one cache, and then each server gets a new price at almost the same time.
     private static void RunTwoEditors(Shoppers shoppers, Action<Service> design)
     {
         var sim = shoppers.Simulation;
         shoppers.SetLatency(5.Milliseconds);
         var shop = new PriceCacheShop(shoppers, design);
-        var bob = sim.AddUser("Bob", user => OpenBothPages(user, "page"));
+        var bob = sim.AddUser("Bob", user => shop.OpenPage(user, ServerB));
         var maya = sim.AddUser("Maya", after: MayaStarts, user => shop.ChangePrice(user, ServerA, euros: 25));
         var leo = sim.AddUser("Leo", after: LeoStarts, user => shop.ChangePrice(user, ServerB, euros: 30));
         sim.AddUser("Ann", async user =>

@@ -81,8 +81,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
 
         try
         {
-            var search = FaultSearch.Run(sim => { _ = Play(design, new(sim)); }, seeds: exercise.Seeds);
-            return search.Failure is null ? null : Explain(search.Seed, search.Schedule);
+            return Search(design) is { } failed ? Explain(failed.Seed, failed.Faults) : null;
         }
         catch (SimulationException slip)
             when (firstError is not null && slip.InnerException is not (null or NotImplementedException))
@@ -93,6 +92,23 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
 
         CheckResult Explain(ulong seed, FaultSchedule faults) =>
             RejectShared(variables.FindFilledBy(() => Run(design, seed, faults))) ?? Fail(design, seed, faults);
+    }
+
+    // The search only doubts a rule that breaks when two users swap. An exercise's rules hold in any order.
+    private (ulong Seed, FaultSchedule Faults)? Search(TDesign design)
+    {
+        (ulong, FaultSchedule)? failedSwap = null;
+        var search = FaultSearch.Run(PlayAndWatchSwaps, seeds: exercise.Seeds);
+        return search.Failure is null ? failedSwap : (search.Seed, search.Schedule);
+
+        void PlayAndWatchSwaps(Simulation sim)
+        {
+            Play(design, new(sim));
+            if (sim.Faults.Schedule.Faults is not [{ Fault: { Kind: FaultKind.LateStart } start }])
+                return;
+            if (start.Delay <= Shoppers.Outage && sim.Violation is not null)
+                failedSwap ??= (sim.Seed, new FaultSchedule(new ScheduledFault(start, TimeSpan.Zero)));
+        }
     }
 
     // Returns null if the design's exception ends the run.

@@ -76,7 +76,8 @@ internal sealed class CartShop
             () => _shoppers.HasFaults || _unacknowledged is [],
             () => harm.FindFailedSave(_unacknowledged[0]));
         _shoppers.Eventually("the replicas agree", Agree, harm.FindDisagreement);
-        _shoppers.Outcome = () => $"left holds {_left.Cart ?? "no books"}, and right holds {_right.Cart ?? "no books"}";
+        _shoppers.Outcome = () =>
+            $"left holds {_left.Cart ?? "no books"}, and right holds {_right.Cart ?? "no books"}";
         _shoppers.Run(Aftermath, isSettled: Agree);
     }
 

@@ -59,6 +59,10 @@ internal static class CheckoutPage
             var visits = repaired.Play(situation);
             if (CheckoutVerdict.FindShortfall(situation, visits, repaired) is { } shortfall)
                 return shortfall;
+
+            // A dependency that refuses connections counts no requests, so its row would understate them.
+            if (situation.Stock == Health.Refusing || situation.Delivery == Health.Refusing)
+                continue;
             costs.Add([situation.Name, Summarize(visits), Summarize(original.Play(situation.ShortenForOriginal()))]);
         }
 

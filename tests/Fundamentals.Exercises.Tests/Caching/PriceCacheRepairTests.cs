@@ -191,7 +191,7 @@ public sealed class PriceCacheRepairTests() : RepairTests<Action<Service>>(Chapt
             await app.Call("Database", change);
             for (var removal = 0; removal < count; removal++)
             {
-                await app.Delay(removal * 200.Milliseconds);
+                await app.Delay(removal * 500.Milliseconds);
                 cache.Remove("dune");
                 await app.Call(PeerOf(app), "invalidate");
             }

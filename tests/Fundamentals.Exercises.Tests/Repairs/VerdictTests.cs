@@ -1,3 +1,4 @@
+using Fundamentals.Exercises.Repairs;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Tests.Repairs;
@@ -64,7 +65,8 @@ public sealed class VerdictTests
         }));
 
         Assert.Matches(
-            "ledger throws DuplicateNameException .*line .*Duplicate key.* as an UnavailableException", result.Message);
+            "ledger throws DuplicateNameException .*line .*Duplicate key.* as an UnavailableException",
+            result.Message);
     }
 
     [Theory]
@@ -96,6 +98,31 @@ public sealed class VerdictTests
                 await WaitForReal();
             }
         }
+    }
+
+    [Fact]
+    public void Check_ADesignThatBreaksOnlyWhenItsUsersSwap_Fails()
+    {
+        var exercise = new RepairIt<Action<Service>>("0.9", "Any order", "nudge", "idea", "nearly")
+        {
+            Original = app => app.Map("buy", () => "OK"),
+            Scenario = (shoppers, design) =>
+            {
+                var sim = shoppers.Simulation;
+                sim.AddService("shop", design);
+                var ann = sim.AddUser("Ann", user => user.Call("shop", "buy"));
+                var bob = sim.AddUser("Bob", after: 5.Seconds, user => user.Call("shop", "buy"));
+                sim.Never("Bob comes first", () => bob.IsFinished && !ann.IsFinished);
+                shoppers.Run();
+            },
+            Promise = "either may come first",
+            WhenSolved = "",
+        };
+
+        var result = FailedRepair.Of(exercise, exercise.Original).Result;
+
+        Assert.Contains("Bob comes first", result.Message);
+        Assert.Matches("^Ann starts .* later$", result.Tried);
     }
 
     private static async Task Pay(Client shop, string key) => await shop.Call("ledger", new Order(key));

@@ -27,6 +27,10 @@ public sealed class CheckoutPageRepairTests() : RepairTests<Action<Service>>(Cha
     {
         ["one long timeout around a retried POST"] = (Repeated,
             new Page { Stock = builder => builder.AddTimeout(250.Milliseconds).AddRetry(RetryOnce()) }.Start),
+        ["repeating the POST if its connection fails"] = (Repeated,
+            new Page { Stock = builder => builder.AddTimeout(250.Milliseconds).AddRetry(RetryConnections()) }.Start),
+        ["a fallback only for timeouts and statuses"] = (NoReservation,
+            new Page { NeedsFallback = error => !IsConnectionError(error) }.Start),
         ["a short POST"] = (NoReservation, new Page { Stock = builder => builder.AddTimeout(80.Milliseconds) }.Start),
         ["no margin"] = (Late, new Page { Stock = builder => builder.AddTimeout(300.Milliseconds) }.Start),
         ["one call after the other"] = (Late, new Page { IsSequential = true }.Start),
@@ -48,6 +52,15 @@ public sealed class CheckoutPageRepairTests() : RepairTests<Action<Service>>(Cha
     };
 
     private static RetryStrategyOptions RetryOnce() => new() { MaxRetryAttempts = 1, Delay = 10.Milliseconds };
+
+    private static bool IsConnectionError(Exception? error) => error is HttpRequestException { StatusCode: null };
+
+    private static RetryStrategyOptions RetryConnections()
+    {
+        var retry = RetryOnce();
+        retry.ShouldHandle = args => new(IsConnectionError(args.Outcome.Exception));
+        return retry;
+    }
 
     private static SimulatedPipelineBuilder Budget(
         SimulatedPipelineBuilder builder, double creditsPerCall, double maxCredits = InitialCredits)
@@ -89,6 +102,8 @@ public sealed class CheckoutPageRepairTests() : RepairTests<Action<Service>>(Cha
 
         public Func<string, string> Fallback { get; init; } = _ => "no date yet";
 
+        public Func<Exception, bool> NeedsFallback { get; init; } = error => error.IsFailedCall();
+
         public bool IsSequential { get; init; }
 
         public bool GetsDateLast { get; init; }
@@ -127,7 +142,7 @@ public sealed class CheckoutPageRepairTests() : RepairTests<Action<Service>>(Cha
                     lastDate = await Send(delivery, HttpMethod.Get, $"http://delivery/dates/{customer}");
                     return lastDate;
                 }
-                catch (Exception error) when (error is HttpRequestException or ExecutionRejectedException)
+                catch (Exception error) when (NeedsFallback(error))
                 {
                     return Fallback(lastDate);
                 }
