@@ -18,6 +18,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
 
     private Simulation? _current;
     private long _runs;
+    private string? _realTimerAdvice;
 
     // A check repeats whatever the design prints a thousand times, so it shows the prints of only one run.
     private PrintedText _printed = new();
@@ -40,6 +41,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
         {
             var result = FindFailure(design, exercise.Scenario, variables)
                 ?? FindFailure(design, exercise.OtherScenario, variables)
+                ?? RejectRealTimer()
                 ?? Measure(design);
             return RejectShared(variables.Changed) ?? result;
         }
@@ -127,6 +129,9 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     private CheckResult? RejectShared(string? variable) => variable is null ? null : exercise.Wrong(
         $"Move “{variable}” into a service's function. Out there, it keeps what earlier cells and runs put in it, "
         + "every machine shares it and no crash wipes it. A real system has no such memory.");
+
+    // A real timer never fires during a run, so the search hasn't tried the code that follows it.
+    private CheckResult? RejectRealTimer() => _realTimerAdvice is { } advice ? exercise.CannotSimulate(advice) : null;
 
     private CheckResult Measure(TDesign design)
     {
@@ -242,6 +247,8 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     {
         if (_runs is > 0 and <= OpeningRuns)
             _firstPrints ??= Printed;
+        if (_current?.Guard.RealTimers is [var advice, ..])
+            _realTimerAdvice ??= advice;
         _printed = new PrintedText();
         _current = sim;
         _runs++;

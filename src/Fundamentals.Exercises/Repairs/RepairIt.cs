@@ -93,5 +93,5 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
 
     public CheckResult Wrong(string message) => new(Id, Title, CheckStatus.Wrong, message);
 
-    private CheckResult CannotSimulate(string advice) => new(Id, Title, CheckStatus.CannotSimulate, advice);
+    public CheckResult CannotSimulate(string advice) => new(Id, Title, CheckStatus.CannotSimulate, advice);
 }

@@ -10,6 +10,9 @@ namespace Fundamentals.Exercises.Repairs;
 /// </param>
 internal sealed record SecondGoal(string Text, Func<Func<FaultSchedule, Shoppers>, string?> FindMiss)
 {
+    // A loop that retries without a delay would otherwise make tens of thousands of calls.
+    private const int MaxRefusals = 1000;
+
     /// <summary>Creates the goal that no customer has to wait for any one of these nodes to come back.</summary>
     public static SecondGoal OfAvailability(string text, params string[] nodes) =>
         new(text, run => FindWaitForAny(nodes, run));
@@ -31,7 +34,7 @@ internal sealed record SecondGoal(string Text, Func<Func<FaultSchedule, Shoppers
     public static (string Text, FaultSchedule Faults)[] OutagesOf(string node)
     {
         var crash = new ScheduledFault(Fault.Crash(node), TimeSpan.Zero, Shoppers.Outage);
-        var refusal = new ScheduledFault(Fault.Refuse(node), TimeSpan.Zero, Shoppers.Outage);
+        var refusal = new ScheduledFault(Fault.Refuse(node, maxRequests: MaxRefusals), TimeSpan.Zero, Shoppers.Outage);
         return [($"{node} is down", new(crash)), ($"{node} is down and refuses connections", new(crash, refusal))];
     }
 

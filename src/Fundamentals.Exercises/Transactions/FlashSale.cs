@@ -14,6 +14,9 @@ internal static class FlashSale
     private const int Customers = 2;
     private const int AmpleStock = 1000;
 
+    // These come first, because a failure with only two orders is easier to read.
+    private const int ColdSeeds = 15;
+
     private static readonly TimeSpan Aftermath = 4.Seconds;
     private static readonly TimeSpan RushStarts = 20.Milliseconds;
     private static readonly TimeSpan RushEnds = RushStarts + 1.Seconds;
@@ -70,7 +73,7 @@ internal static class FlashSale
         var copies = shoppers.IsStory ? Customers : shoppers.Random.Pick<int>([Customers - 1, Customers + 1]);
 
         // An earlier order leaves its traces in the document, and in one server's memory.
-        var isWarm = !shoppers.IsStory && shoppers.Random.Chance(0.5);
+        var isWarm = sim.Seed > ColdSeeds;
         var start = isWarm ? shoppers.ThinkTime : TimeSpan.Zero;
         if (isWarm)
             copies++;

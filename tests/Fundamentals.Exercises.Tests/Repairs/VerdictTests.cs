@@ -1,4 +1,5 @@
 using Fundamentals.Exercises.Repairs;
+using Fundamentals.Histories;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Tests.Repairs;
@@ -96,6 +97,31 @@ public sealed class VerdictTests
             catch (TimeoutException)
             {
                 await WaitForReal();
+            }
+        }
+    }
+
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public void Check_ARealDelayOnlyAfterAnError_IsNotTakenForAPass()
+    {
+        var result = Check(PayOrWait, (db, charges) => db.Map((Order order) =>
+        {
+            if (!charges.Contains(order.Key))
+                charges.Add(order.Key);
+        }));
+
+        Assert.Equal(CheckStatus.CannotSimulate, result.Status);
+
+        static async Task PayOrWait(Client shop, string key)
+        {
+            try
+            {
+                await Pay(shop, key);
+            }
+            catch (UnavailableException)
+            {
+                await Task.Delay(1.Hours, CancellationToken.None);
             }
         }
     }
