@@ -5,7 +5,7 @@ namespace Chapters.Tests.Advice;
 public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : IClassFixture<DesignChapterTests.Chapter>
 {
     [Theory]
-    [InlineData("ChargeFirstShop", "every charge has an order")]
+    [InlineData("ChargeFirstShop", "every charge has a paid order")]
     [InlineData("RecoveringShop", "none")]
     [InlineData("AskingShop", "a canceled order is charged")]
     public async Task Shop_UnderTheSearch_BreaksOnlyAsTheTextSays(string shop, string failure) =>

@@ -92,8 +92,7 @@ internal sealed class SingleFaults(AimedSearch search) : Phase(search)
 
     private List<Aim> ChooseAims()
     {
-        var longest = Scale.RunLength is null ? Scale.Outage : Scale.Longest;
-        var lengths = new[] { Scale.Brief, Scale.Outage, longest }.Distinct().ToArray();
+        var lengths = new[] { Scale.Brief, Scale.Outage, Scale.Longest }.Distinct().ToArray();
         var aims = Search.Targets
             .SelectMany(target => Search.Menu.For(target, lengths).Select(fault => new Aim(target, fault)))
             .ToList();

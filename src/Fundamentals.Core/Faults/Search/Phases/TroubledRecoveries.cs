@@ -14,8 +14,8 @@ internal sealed class TroubledRecoveries(AimedSearch search) : Phase(search)
     {
         var firsts = Search.Firsts.All;
         var crashes = firsts.Where(first => first.Kind is FaultKind.Crash && Search.Menu.HasWork(first.Node));
-        var failedCalls = firsts.Where(first => first.Kind is FaultKind.Loss or FaultKind.Error)
-            .Where(first => Search.Runs.Coverage.CountOf(FaultKind.Error) > 0);
+        var hasErrors = Search.Runs.Coverage.CountOf(FaultKind.Error) > 0;
+        var failedCalls = firsts.Where(first => hasErrors && first.Kind is FaultKind.Loss or FaultKind.Error);
         return InTurns(
         [
             TryEach(InTurns(AtMost(FirstsPerKind, crashes).Select(AfterRestart))),
@@ -36,8 +36,11 @@ internal sealed class TroubledRecoveries(AimedSearch search) : Phase(search)
 
     private IEnumerable<ScheduledFault[]> AfterFailedCall(FirstFault failed)
     {
+        // After a period of errors, the retries that get through matter most.
+        var end = failed.At + failed.Scheduled.Length;
         var messages = Search.TargetsAfter(failed.Scheduled, failed.At)
             .Where(target => target.IsMessage && Search.IsRecovery(target) && target.Event.Message!.Body is not Refusal)
+            .OrderBy(target => target.At < end)
             .Take(MessagesPerRecovery);
         foreach (var message in messages)
         {

@@ -57,7 +57,7 @@ internal sealed class DoubtFinder(SearchRuns runs, Simulation calm, bool returns
     private IEnumerable<string> AboutServices()
     {
         foreach (var node in calm.Nodes.Where(node => node.Service is not null && !Coverage.HasTakenPart(node.Name)))
-            yield return $"{node.Name} never gets a message or runs a job. Call it, or remove it.";
+            yield return $"{node.Name} never gets a message or runs a job. Send it a request, or remove it.";
         foreach (var (what, runCount) in Coverage.Exceptions)
         {
             yield return Invariant($"{what} in {runCount:N0} of the runs. ")
