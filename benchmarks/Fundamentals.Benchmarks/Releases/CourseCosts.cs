@@ -8,6 +8,9 @@ namespace Fundamentals.Benchmarks.Releases;
 /// <param name="chromium">The browser's program, or null for the kernels.</param>
 internal sealed class CourseCosts(string release, string? chromium)
 {
+    // The released solution catches only timeouts, so it has no passing check to compare.
+    private const string NoLongerSolved = "Chapter08.RepairSearchPage";
+
     private static readonly string[] Route = ["00", "01", "02", "03", "04", "08", "10", "18"];
 
     /// <summary>Times the chapters of the fundamentals up to "Going deeper".</summary>
@@ -23,7 +26,7 @@ internal sealed class CourseCosts(string release, string? chromium)
     /// <summary>Times the check of each repair's solution.</summary>
     public Task PrintRepairsAsync() => PrintAsync(
         from check in NotebooksIn("notebooks/solutions").SelectMany(StageCheck.Load)
-        where check.IsRepair
+        where check.IsRepair && check.Name != NoLongerSolved
         let above = check.Prerequisites.Select(cell => cell.Replace("../setup.csx", "setup.csx", StringComparison.Ordinal))
         select new Workload(check.Name, [.. above], [check.Code], check.RequireSolved));
 

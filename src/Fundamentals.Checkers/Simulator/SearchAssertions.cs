@@ -1,5 +1,3 @@
-using Fundamentals.Simulator;
-
 namespace Fundamentals.Faults;
 
 /// <summary>Turns a fault search into a test, in any test framework.</summary>

@@ -35,7 +35,7 @@ void Run(Simulation sim, bool isFixed)
         });
     }
 
-    foreach (var (user, key, at) in new[] { ("Ann", "a7", 1), ("Bob", "b2", 8), ("Cleo", "c5", 9) })
+    foreach (var (user, key, at) in new[] { ("Ann", "a7", 1), ("Bob", "b3", 8), ("Cleo", "c5", 9) })
     {
         sim.AddUser(user, after: at.Seconds, async app =>
         {

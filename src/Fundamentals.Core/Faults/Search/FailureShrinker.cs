@@ -66,8 +66,16 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
     private void Shorten(int index)
     {
         var scheduled = Faults[index];
-        var shorter = RoundLengths.TakeWhile(length => length < scheduled.Length);
+        var shorter = RoundLengths.TakeWhile(round => round < scheduled.Length);
         Replace(index, shorter.Select(scheduled.WithLength));
+
+        // A length from the design's own times only just wins its race, so a round one above it is easier to follow.
+        var length = Faults[index].Length;
+        if (length.Ticks % TimeSpan.TicksPerMillisecond == 0)
+            return;
+        var longest = _best.Simulation.LongestFault ?? TimeSpan.MaxValue;
+        var next = RoundLengths.Where(round => round > length && round <= longest).Take(1);
+        Replace(index, next.Select(scheduled.WithLength));
     }
 
     private void RoundStart(int index)

@@ -47,7 +47,7 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
 
     /// <summary>Refuses a request and its retries, along with every other call to that node.</summary>
     public IEnumerable<ScheduledFault> PeriodsOfErrors(Target request, TimeSpan length) =>
-        from status in request.IsResponse ? [] : StatusesFor(request)
+        from status in request.IsResponse || request.IsRepeat ? [] : StatusesFor(request)
         select new ScheduledFault(Fault.Refuse(request.Receiver, status, MaxRefusals), request.At, length);
 
     // An HttpClient throws for a broken connection but not for a bad status, so those take different paths.

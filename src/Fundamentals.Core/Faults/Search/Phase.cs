@@ -33,6 +33,10 @@ internal abstract class Phase(AimedSearch search)
         }
     }
 
+    public static List<T> SampleEvenly<T>(List<T> all, int limit) => all.Count <= limit
+        ? all
+        : [.. Enumerable.Range(0, limit).Select(index => all[(int)((long)index * all.Count / limit)])];
+
     /// <summary>Makes each run only when it's asked for.</summary>
     protected abstract IEnumerable<Trial> Trials();
 
@@ -45,10 +49,8 @@ internal abstract class Phase(AimedSearch search)
     {
         var all = items.ToList();
         var limit = (int)(count * search.Effort);
-        if (all.Count <= limit)
-            return all;
-        IsSample = true;
-        return [.. Enumerable.Range(0, limit).Select(index => all[(int)((long)index * all.Count / limit)])];
+        IsSample |= all.Count > limit;
+        return SampleEvenly(all, limit);
     }
 
     /// <summary>Takes one item from each sequence in turn, so that a budget never drops a whole sequence.</summary>

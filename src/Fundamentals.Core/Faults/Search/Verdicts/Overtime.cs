@@ -4,7 +4,7 @@ namespace Fundamentals.Faults;
 /// <remarks>The scenario didn't ask for that time, so nothing that happens in it counts as a failure.</remarks>
 internal sealed class Overtime(SearchRuns runs, Simulation calm)
 {
-    private const int MaxLosses = 10;
+    private const int MaxLosses = 6;
     private const int MaxUsers = 2;
 
     // Both limits are multiples of the events in the run without faults.
@@ -32,7 +32,7 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
     {
         if (!calm.StoppedOnTime)
             return null;
-        var losses = search.Firsts.All.Where(first => first.Kind is FaultKind.Loss).Take(MaxLosses);
+        var losses = Phase.SampleEvenly(search.Firsts.All.FindAll(first => first.Kind is FaultKind.Loss), MaxLosses);
         var chosen = losses.Select(loss => (Seed: 1UL, Schedule: new FaultSchedule(loss.Scheduled))).ToList();
         chosen.Insert(0, (1, FaultSchedule.Empty));
         if (runs.Coverage.SlowestRecovery is { } slowest)
