@@ -45,6 +45,9 @@ public sealed partial record Fault
     /// <summary>Gets which message from its node to the other one it strikes, or null if it isn't aimed at one.</summary>
     internal (string? Message, int Number)? Aim { get; private init; }
 
+    /// <summary>Gets whether a late start is that of a service's jobs, instead of a user's.</summary>
+    internal bool IsForJobs { get; private init; }
+
     /// <summary>Gets the quoted request whose response it struck in a search. Only its description uses this.</summary>
     internal string? RespondsTo { get; init; }
 
@@ -115,19 +118,28 @@ public sealed partial record Fault
         Aimed(FaultKind.Crash, from, to, downtime, message, number);
 
     /// <summary>
-    /// Makes a user or service start later than the scenario says. Nothing fails, so the trace has no event for it.
-    /// Begin it before the simulation first runs.
+    /// Makes a user start later than the scenario says. Nothing fails, so the trace has no event for it. Begin it
+    /// before the simulation first runs.
     /// </summary>
-    /// <param name="user">A client that was added as a user, or a service, whose requests wait until then.</param>
+    /// <param name="user">A client that was added as a user.</param>
     /// <param name="delay">How much later it starts. Must not be negative.</param>
     public static Fault StartLate(string user, TimeSpan delay) =>
         new(FaultKind.LateStart, [user]) { Delay = Require.NotNegative(delay, nameof(delay)) };
+
+    /// <summary>
+    /// Shifts the schedule of a service's periodic jobs, so that they run out of step with another replica's. Begin it
+    /// before the simulation first runs. A restart begins a new schedule.
+    /// </summary>
+    /// <param name="service">The service.</param>
+    /// <param name="delay">How much later each job first runs. Must not be negative.</param>
+    public static Fault StartJobsLate(string service, TimeSpan delay) =>
+        StartLate(service, delay) with { IsForJobs = true };
 
     /// <summary>Compares all properties, and the groups name by name in order.</summary>
     /// <param name="other">The fault to compare with.</param>
     public bool Equals(Fault? other) =>
         other is not null && Kind == other.Kind && Factor == other.Factor && Offset == other.Offset && Rate == other.Rate
-        && Delay == other.Delay && Aim == other.Aim && LoseMemory == other.LoseMemory
+        && Delay == other.Delay && Aim == other.Aim && LoseMemory == other.LoseMemory && IsForJobs == other.IsForJobs
         && IsAfterEffect == other.IsAfterEffect && HttpStatus == other.HttpStatus && MaxRequests == other.MaxRequests
         && Nodes.SequenceEqual(other.Nodes) && Others.SequenceEqual(other.Others);
 
@@ -140,7 +152,7 @@ public sealed partial record Fault
         if (Aim is var (message, number))
             return AimedCode(message, number);
         if (Kind is FaultKind.LateStart)
-            return $"Fault.StartLate({Code.Of(Nodes[0])}, {Code.Of(Delay)})";
+            return $"Fault.{(IsForJobs ? "StartJobsLate" : "StartLate")}({Code.Of(Nodes[0])}, {Code.Of(Delay)})";
         if (Kind is FaultKind.Error)
             return $"Fault.Refuse({Code.Of(Nodes[0])}{ErrorArguments})";
         var arguments = Kind switch
@@ -162,7 +174,7 @@ public sealed partial record Fault
         if (Aim is var (message, number))
             return AimedText(message, number);
         if (Kind is FaultKind.LateStart)
-            return $"{Nodes[0]} starts {Code.ExactWords(Delay)} later";
+            return $"{Nodes[0]} starts {(IsForJobs ? "its jobs " : "")}{Code.ExactWords(Delay)} later";
         if (Kind is FaultKind.Error)
             return $"{Nodes[0]} refuses requests{StatusText}";
         var extent = Kind switch
@@ -276,7 +288,7 @@ public enum FaultKind
     Delay,
 
     /// <summary>
-    /// A user or service starts later. The nemesis doesn't generate this. See <see cref="Fault.StartLate"/>.
+    /// A user or job starts later. The nemesis doesn't generate this. See <see cref="Fault.StartLate"/>.
     /// </summary>
     LateStart,
 

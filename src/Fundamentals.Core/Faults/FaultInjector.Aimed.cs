@@ -19,12 +19,12 @@ public sealed partial class FaultInjector
     /// <remarks>A lease that was stamped by a fast clock lasts that much longer.</remarks>
     internal TimeSpan? GracePeriod => _simulation.Now >= _runLength ? _runLength + LargestSkew() : null;
 
-    /// <summary>Returns how long a user waits before it starts, and lengthens the run if that's late.</summary>
-    internal TimeSpan PlanStart(string user, TimeSpan after)
+    /// <summary>Returns how long a user or job waits before it starts, and lengthens the run if that's late.</summary>
+    internal TimeSpan PlanStart(string name, TimeSpan after)
     {
         foreach (var begun in _history)
         {
-            if (!begun.Matches(FaultKind.LateStart, user))
+            if (!begun.Matches(FaultKind.LateStart, name))
                 continue;
             after += begun.Fault.Delay;
 
@@ -76,18 +76,6 @@ public sealed partial class FaultInjector
     /// <summary>Returns the time until which a run that has just stopped must go on, which may be in the past.</summary>
     internal TimeSpan EndOfRecovery() =>
         _runLength is { } length && _simulation.Now >= length ? _calmSince + (length / 2) : default;
-
-    private void PostponeService(Fault lateStart)
-    {
-        if (Target(lateStart) is not { Node: { Service.App: null } node } service)
-            return;
-        node.Pause();
-
-        // This resumes it, unless a real pause has begun meanwhile.
-        var start = _simulation.Now + lateStart.Delay;
-        _simulation.At(start, () => NodeFaults.Apply(Fault.Pause(node.Name), service, _simulation, _active));
-        AllowRecovery(_runLength, start + (_runLength.GetValueOrDefault() / 2));
-    }
 
     private void RequireCall(Fault fault)
     {

@@ -195,11 +195,7 @@ public sealed partial class FaultInjector
         if (fault.Kind is FaultKind.Error)
             Errors ??= new CallErrors(_simulation);
         if (fault.Kind is FaultKind.LateStart)
-        {
-            PostponeService(fault);
             return active;
-        }
-
         (fault.Aim is null ? _active : _aimed).Add(active);
         if (fault.Aim is not null)
             return active;
@@ -217,8 +213,10 @@ public sealed partial class FaultInjector
         ArgumentNullException.ThrowIfNull(fault);
         foreach (var name in fault.Nodes.Concat(fault.Others))
             _simulation.Network.Find(name);
-        if (fault is { Kind: FaultKind.LateStart, Nodes: [var late] } && !_simulation.IsUserOrService(late))
-            throw new ArgumentException($"Only a user or service can start late, and {late} isn't one.", nameof(fault));
+        if (fault is { Kind: FaultKind.LateStart, IsForJobs: false } && !_simulation.IsUser(fault.Nodes[0]))
+            throw new ArgumentException($"Only a user can start late, and {fault.Nodes[0]} isn't one.", nameof(fault));
+        if (fault.IsForJobs && !_simulation.Trace.IsService(fault.Nodes[0]))
+            throw new ArgumentException($"Only a service has jobs, and {fault.Nodes[0]} isn't one.", nameof(fault));
         if (fault is { Kind: FaultKind.Error, Aim: not null })
             RequireCall(fault);
         if (fault.Kind is FaultKind.LateStart || (fault.Others.Count > 0 && fault.Kind != FaultKind.Crash))

@@ -18,6 +18,7 @@ public sealed partial class Network
     private readonly Stack<Delivery> _deliveryPool = [];
     private long _lastRequestId;
     private int _installedRuleCount;
+    private int _inFlight;
 
     internal Network(Simulation simulation)
     {
@@ -47,6 +48,9 @@ public sealed partial class Network
         get;
         set => field = MessageCount == 0 ? value : throw new InvalidOperationException("The topology must be set before the first message is sent.");
     }
+
+    /// <summary>Gets whether no message is on its way.</summary>
+    internal bool IsIdle => _inFlight == 0;
 
     /// <summary>
     /// Returns the one-way link from one node or client to another. Set <see cref="Networking.Link.Options"/> to
@@ -188,6 +192,7 @@ public sealed partial class Network
         // Return it to the pool last. Otherwise the receiver could reuse it by sending, and an error would name the
         // wrong node.
         _deliveryPool.Push(delivery);
+        _inFlight--;
     }
 
     /// <summary>Records a dropped message in the trace.</summary>
@@ -249,6 +254,7 @@ public sealed partial class Network
     {
         if (!_deliveryPool.TryPop(out var delivery))
             delivery = new Delivery(this);
+        _inFlight++;
         delivery.Load(link, message, sent);
         _simulation.ScheduleAt(arrival, delivery);
     }

@@ -80,8 +80,10 @@ internal sealed class Invariants(Simulation simulation)
 
     private void LookAtGoals(GoalWatch watch)
     {
+        watch.CountEvent();
+
         // Any goal that reads a service counts as false until that service has started.
-        if (simulation.Nodes.Exists(static node => node.Service is { App: null }))
+        if (!watch.IsLookDue || simulation.Nodes.Exists(static node => node.Service is { App: null }))
             return;
         foreach (var (what, isTrue) in _watchedGoals)
             watch.Add(what, IsTrueYet(isTrue));

@@ -53,9 +53,7 @@ public sealed partial class Simulation
 
     internal bool IsUser(string name) => _users.Contains(name);
 
-    internal bool IsUserOrService(string name) => IsUser(name) || Trace.IsService(name);
-
-    internal bool MayStartLate(string name) => IsUserOrService(name) && !_fixedStarts.Contains(name);
+    internal bool MayStartLate(string name) => (IsUser(name) || Trace.IsService(name)) && !_fixedStarts.Contains(name);
 
     /// <summary>Runs on while a goal is false, because the end of a run may fall in the middle of a job.</summary>
     private void WaitForGoals()

@@ -35,7 +35,7 @@ void Run(Simulation sim, bool isFixed)
         });
     }
 
-    foreach (var (user, key, at) in new[] { ("Ann", "a7", 1), ("Bob", "b3", 8), ("Cleo", "c5", 9) })
+    foreach (var (user, key, at) in new[] { ("Ann", "a7", 1), ("Bob", "b2", 8), ("Cleo", "c5", 9), ("Dan", "c1", 20) })
     {
         sim.AddUser(user, after: at.Seconds, async app =>
         {
@@ -50,6 +50,6 @@ void Run(Simulation sim, bool isFixed)
     }
 
     sim.Never("one tap becomes two orders", () => rows.DistinctBy(row => row.Key).Count() < rows.Count);
-    sim.Eventually("everyone has a confirmation", () => confirmed == 3);
+    sim.Eventually("everyone has a confirmation", () => confirmed == 4);
     sim.RunFor(60.Seconds);
 }

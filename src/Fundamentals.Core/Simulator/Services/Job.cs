@@ -23,8 +23,9 @@ internal sealed class Job(Simulation simulation, ServiceHost host) : IAlarm
     {
         if (Period is { } period)
         {
-            _due = simulation.Now + period;
-            host.SetAlarm(period, this);
+            var wait = host.Node.Incarnation == 0 ? simulation.Faults.PlanStart(host.Node.Name, period) : period;
+            _due = simulation.Now + wait;
+            host.SetAlarm(wait, this);
         }
         else
         {

@@ -92,6 +92,7 @@ public sealed class OwnTimeTests
 
         Assert.Null(Searches.RunWithOnly(Pods, FaultKind.Skew).Failure);
         Assert.Equal([FaultKind.LateStart, FaultKind.Skew], search.Kinds());
+        Assert.Contains("Fault.StartJobsLate(", search.ToTest());
         Assert.Equal("two pods lead", search.Replay(Pods).Violation);
     }
 

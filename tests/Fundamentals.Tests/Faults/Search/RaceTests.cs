@@ -126,9 +126,9 @@ public sealed class RaceTests
     public void StartLateAndAssumeFixedStart_WithoutAUser_Throw()
     {
         var sim = new Simulation(seed: 1);
-        sim.AddClient("client", _ => Task.CompletedTask);
+        sim.AddService("api", _ => { });
 
-        Assert.Throws<ArgumentException>(() => sim.Faults.Begin(Fault.StartLate("client", 1.Seconds)));
+        Assert.Throws<ArgumentException>(() => sim.Faults.Begin(Fault.StartLate("api", 1.Seconds)));
         Assert.Throws<ArgumentException>(() => sim.AssumeFixedStart("Ann"));
         Assert.Throws<ArgumentException>(() => sim.AssumeFixedStart());
     }

@@ -153,6 +153,31 @@ public sealed class VerdictTests
         Assert.Contains("“one replica runs” never settles", Assert.Single(search.Doubts));
     }
 
+    [Fact]
+    public void Run_AGoalThatOnlyAMessageInFlightKeepsFalse_IsNotDoubted() => Searches.RunWithOnly(sim =>
+    {
+        var isHeld = false;
+        sim.AddDurableService("db", db => db.Map((bool locks) => isHeld = locks));
+        sim.AddService("api", api => api.Every(3.Seconds, async () =>
+        {
+            await api.Call("db", true);
+            api.Send("db", false);
+        }));
+        sim.Eventually("the lock is free", () => !isHeld);
+        sim.RunFor(10.Seconds);
+    }, FaultKind.Loss).AssertPassed();
+
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public void Run_AGoalThatIsFalseOnlyLateInTheSearch_IsNotDoubted() => Searches.RunWithOnly(sim =>
+    {
+        var heardAt = TimeSpan.Zero;
+        sim.AddDurableService("monitor", monitor => monitor.Map("beat", () => { heardAt = sim.Now; }));
+        sim.AddService("worker", worker => worker.Every(2.Milliseconds, () => worker.Send("monitor", "beat")));
+        sim.Eventually("the worker is seen", () => sim.Now - heardAt < 500.Milliseconds);
+        sim.RunFor(2.Seconds);
+    }, FaultKind.Loss, FaultKind.Delay, FaultKind.Isolate).AssertPassed();
+
     [Theory]
     [InlineData(null, 1)]
     [InlineData(3600, 1)]

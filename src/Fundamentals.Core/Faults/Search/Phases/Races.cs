@@ -1,6 +1,6 @@
 namespace Fundamentals.Faults;
 
-/// <summary>Starts each user or replica later, so that its steps interleave with others. That takes no fault.</summary>
+/// <summary>Starts each user or job later, so that its steps interleave with others. That takes no fault.</summary>
 internal sealed class Races(AimedSearch search) : Phase(search)
 {
     private const int MaxUsers = 8;
@@ -30,21 +30,22 @@ internal sealed class Races(AimedSearch search) : Phase(search)
         var schedules =
             from node in Search.Baseline.Nodes
             from job in node.Service?.Jobs ?? []
-            group node.Name by job.Period;
+            where job.Period is not null
+            group node.Name by job.Period.GetValueOrDefault();
         foreach (var schedule in schedules.Where(replicas => replicas.Distinct().Count() > 1))
         {
-            var halfPeriod = TimeScale.Min((schedule.Key / 2) ?? Scale.Brief, Scale.Outage);
+            var halfPeriod = TimeScale.Min(schedule.Key / 2, Scale.Outage);
             foreach (var replica in AtMost(MaxReplicas, schedule.Distinct().Where(Search.Baseline.MayStartLate)))
             {
-                yield return StartLate(replica, halfPeriod);
-                yield return StartLate(replica, TimeScale.Margin);
+                yield return StartJobsLate(replica, halfPeriod);
+                yield return StartJobsLate(replica, TimeScale.Margin);
             }
         }
     }
 
-    private Trial StartLate(string replica, TimeSpan delay)
+    private Trial StartJobsLate(string replica, TimeSpan delay)
     {
-        var trial = Search.Try([new ScheduledFault(Fault.StartLate(replica, delay), TimeSpan.Zero)]);
+        var trial = Search.Try([new ScheduledFault(Fault.StartJobsLate(replica, delay), TimeSpan.Zero)]);
         Search.Firsts.AddIfNew(trial, delay);
         return trial;
     }

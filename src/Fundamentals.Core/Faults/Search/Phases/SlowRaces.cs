@@ -19,7 +19,7 @@ internal sealed class SlowRaces(AimedSearch search) : Phase(search)
     protected override IEnumerable<Trial> Trials()
     {
         var starts = Search.Firsts.All
-            .Where(first => first.Kind is FaultKind.LateStart && Search.Baseline.IsUser(first.Node));
+            .Where(first => first.Scheduled.Fault is { Kind: FaultKind.LateStart, IsForJobs: false });
 
         // Starts that meet another user come first, and a slow message adds the most to those.
         var chosen = starts.Take(MaxStarts / 2).Concat(AtMost(MaxStarts / 2, starts.Skip(MaxStarts / 2)));

@@ -6,6 +6,7 @@ internal sealed class Endings
     private const int MaxListed = 6;
     private const int MaxUsers = 4;
     private const int MaxNodes = 4;
+    private const int MaxTextsPerPart = 12;
     private const int MaxTextLength = 60;
     private const string Fails = "gets a timeout or error";
 
@@ -27,17 +28,13 @@ internal sealed class Endings
     /// <summary>Lists the distinct endings, first those in which the fewest users fail, even if rare.</summary>
     public IEnumerable<string> Describe()
     {
-        var texts = _runs.SelectMany(parts => parts).Distinct().ToDictionary(part => part, TextOf);
-
-        // A counter or a time would make every ending distinct.
-        var varying = texts.GroupBy(text => text.Key.Name, text => text.Value)
-            .Where(own => own.Distinct().Count() > 2 * MaxListed)
-            .Select(own => own.Key)
-            .ToHashSet();
+        var texts = _runs.SelectMany(parts => parts).Distinct()
+            .GroupBy(part => part.Name)
+            .SelectMany(own => own.Zip(Summarize([.. own.Select(part => part.Text)])))
+            .ToDictionary(pair => pair.First, pair => $"{pair.First.Name} {Shorten(pair.Second)}");
         var endings = _runs
             .Where(parts => parts.Length > 0)
-            .GroupBy(parts => string.Join(", ", parts.Select(part =>
-                varying.Contains(part.Name) ? $"{part.Name} varies" : texts[part])))
+            .GroupBy(parts => string.Join(", ", parts.Select(part => texts[part])))
             .OrderBy(runs => runs.First().Count(part => part.Text == Fails))
             .ThenByDescending(runs => runs.Count())
             .Select(runs => (Text: runs.Key, Count: runs.Count()))
@@ -54,11 +51,19 @@ internal sealed class Endings
 
     private static string Runs(int count) => count == 1 ? "1 run" : Invariant($"{count:N0} runs");
 
-    private static string TextOf(Part part)
+    // A random key, a counter or a time would make every ending distinct.
+    private static List<string> Summarize(List<string> texts)
     {
-        var text = RandomIds.Mask(part.Text).ReplaceLineEndings(" ");
-        return $"{part.Name} {(text.Length > MaxTextLength ? $"{text[..MaxTextLength]}…" : text)}";
+        if (texts.Count <= MaxTextsPerPart)
+            return texts;
+        var masked = texts.ConvertAll(RandomIds.Mask);
+        return masked.Distinct().Count() <= MaxTextsPerPart
+            ? masked
+            : texts.ConvertAll(text => text == Fails ? Fails : "varies");
     }
+
+    private static string Shorten(string text) =>
+        (text.Length > MaxTextLength ? $"{text[..MaxTextLength]}…" : text).ReplaceLineEndings(" ");
 
     private static string Describe(Client user) => Responses.DescribesFailedCall(user.Result) ? Fails : user.Result;
 

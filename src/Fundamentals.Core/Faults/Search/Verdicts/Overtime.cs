@@ -7,9 +7,10 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
     private const int MaxLosses = 6;
     private const int MaxUsers = 2;
 
-    // Both limits are multiples of the events in the run without faults.
+    // Both limits are multiples of the events in the run without faults. A rule that reads a growing list makes
+    // a run's cost grow with the square of its length.
     private const int LengthAfterPass = 15;
-    private const int LengthAfterFailure = 400;
+    private const int LengthAfterFailure = 40;
     private const int MaxEvents = 50_000;
 
     private TimeSpan RunLength => calm.Now;
@@ -64,7 +65,7 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
         var longer = Extend(seed, schedule, LengthAfterPass, isDone: sim =>
         {
             usualEnd ??= sim.Now;
-            relapsed = sim.IsResting ? sim.Trace.Invariants?.UnmetGoal : null;
+            relapsed = sim is { IsResting: true, Network.IsIdle: true } ? sim.Trace.Invariants?.UnmetGoal : null;
             return relapsed is not null;
         });
         if (longer is not { Error: null, Simulation: var extended } || usualEnd is null)
