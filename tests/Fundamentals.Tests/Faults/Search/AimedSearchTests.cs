@@ -93,7 +93,8 @@ public sealed class AimedSearchTests
         var text = $"{Search(Design.UsesAKey)}";
 
         Assert.Equal(text, $"{Search(Design.UsesAKey)}");
-        Assert.Matches("(?s)^No failure.*all of its late starts, single faults and everyday pairs.*random.*lasted up to 20 s", text);
+        Assert.Matches(
+            "(?s)^No failure.*all of its late starts, single faults and everyday pairs.*random.*lasted up to 20 s", text);
         Assert.Contains("wiped the memory of api, and kept the memory of bank", text);
         Assert.Matches(@"served in \d+ of the runs", text);
     }
