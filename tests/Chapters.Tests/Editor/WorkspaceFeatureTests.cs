@@ -174,7 +174,8 @@ public sealed class WorkspaceFeatureTests
         await window.Line("record Order").ClickAsync();
         await window.WaitForKernelAsync();
         await window.Page.Keyboard.PressAsync("Control+Enter");
-        await window.Text.Locator("img[alt*='placed twice']").WaitForAsync(Attached);
+        await window.Text.Locator("[role=status]", new() { HasText = "placed twice" }).WaitForAsync(Attached);
+        await window.Text.Locator("img[alt^='The failing run']").WaitForAsync(Attached);
     }
 
     private static async Task RunAndSaveABlankNotebookAsync(EditorWindow window, CodeServer server)
