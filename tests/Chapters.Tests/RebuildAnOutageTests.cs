@@ -37,6 +37,6 @@ public sealed class RebuildAnOutageTests
             "Console.Write(FaultSearch.Run(sim => RunDns(sim, rejectsOldPlans: false)).ToTest(\"Test\"));");
 
         Assert.Contains("DNS is empty", await session.TextOfAsync($"{test}\nTest();"));
-        Assert.Equal("passes", await session.TextOfAsync($"{test.Replace("Plans: false", "Plans: true")}\nTest();"));
+        Assert.Equal("passes", await session.TextOfAsync($"{test.Edit("Plans: false", "Plans: true")}\nTest();"));
     }
 }

@@ -47,7 +47,7 @@ public sealed class BrokenRuleTests
             foreach (var cell in rule.CellsToRun(notebook))
             {
                 output = await session.RunAsync(
-                    cell == edited ? cell.Source.Replace(rule.Find, rule.Replace, StringComparison.Ordinal) : cell.Source);
+                    cell == edited ? cell.Source.Edit(rule.Find, rule.Replace) : cell.Source);
             }
 
             if (rule.Controls.Count > 0)

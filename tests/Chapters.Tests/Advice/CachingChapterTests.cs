@@ -1,4 +1,3 @@
-using System.Text;
 using Microsoft.Extensions.Caching.Distributed;
 using Microsoft.Extensions.Caching.Hybrid;
 using Microsoft.Extensions.Caching.Memory;
@@ -181,8 +180,8 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     [InlineData("Crash(\"Redis\")", "Outcome: no page")]
     [InlineData("Restart(\"Redis\", loseMemory: true)", "Outcome: stale")]
     public async Task SharedCounter_WhenRedisFails_IsNotShownAsSafe(string fault, string outcome) =>
-        Assert.Contains(outcome, await chapter.RunAsync(chapter.Source("shared-counter-run").Replace(
-            "sim.Run();", $"sim.At(1.Minutes, () => sim.Faults.{fault}); sim.Run();", StringComparison.Ordinal)));
+        Assert.Contains(outcome, await chapter.RunAsync(chapter.Source("shared-counter-run").Edit(
+            "sim.Run();", $"sim.At(1.Minutes, () => sim.Faults.{fault}); sim.Run();")));
 
     [Fact]
     [Trait("Runs", "InFull")]
@@ -235,8 +234,8 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     public async Task VersionedServer_ChangedAsThePromptSays_FillsTheNewKeyWithTheOldPrice()
     {
         await chapter.RunAsync(chapter.Source("versioned-key")
-            .Replace("cache.Set(key", "cache.Set(\"dune:v\" + version", StringComparison.Ordinal)
-            .Replace("VersionedServer", "Changed", StringComparison.Ordinal));
+            .Edit("cache.Set(key", "cache.Set(\"dune:v\" + version")
+            .Edit("VersionedServer", "Changed"));
 
         var picture = await chapter.RunAsync("DrawNoon(RunNoon(Changed, 60))");
 
@@ -447,12 +446,12 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     {
         const string loads =
             """Dictionary<string, Task<BookPrice>?> loads = new() { ["dune"] = null, ["emma"] = null };""";
-        var server = new StringBuilder(ForAnyBook(chapter.Source("coalescing")))
-            .Replace("load = null;", $"load = null; {loads}")
-            .Replace("load is", $"{task} is")
-            .Replace("load.", $"{task}.")
-            .Replace("load = LoadAndFillAsync()", $"{task} = LoadAndFillAsync(query)")
-            .Replace("LoadAndFillAsync()", "LoadAndFillAsync(GetBook query)");
+        var server = ForAnyBook(chapter.Source("coalescing"))
+            .Edit("load = null;", $"load = null; {loads}")
+            .Edit("load is", $"{task} is")
+            .Edit("load.", $"{task}.")
+            .Edit("load = LoadAndFillAsync()", $"{task} = LoadAndFillAsync(query)")
+            .Edit("LoadAndFillAsync()", "LoadAndFillAsync(GetBook query)");
 
         Assert.Equal(expected, await chapter.RunAsync($"{server}\nReadTwoBooks(CoalescingBookServer, null)"));
     }
@@ -472,25 +471,24 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     {
         const string load = """app.Call<BookPrice>("Database", query)""";
         var solution = ReaderSession.SourceOf("solutions/15-caches.ipynb", "ex5-solution").Split("Chapter15.")[0];
-        var server = new StringBuilder(ForAnyBook(solution)).Replace(load, sharing).Replace("LOAD", load);
+        var server = ForAnyBook(solution).Edit(load, sharing).Edit("LOAD", load);
 
         Assert.Equal(expected, await chapter.RunAsync($"{server}\nReadTwoBooks(PriceBookServer, \"Server B\")"));
     }
 
     // Makes the edits that a reader would, so that a server's messages and keys name the book.
-    private static string ForAnyBook(string server) => new StringBuilder(server)
-        .Replace("Server(Service", "BookServer(Service")
-        .Replace("new GetPrice()", "query")
-        .Replace("GetPrice", "GetBook")
-        .Replace("SetPrice", "SetBook")
-        .Replace("PriceRow", "Price")
-        .Replace("<Price>", "<BookPrice>")
-        .Replace("out Price?", "out BookPrice?")
-        .Replace("\"dune\"", "query.Book")
-        .Replace("dune:", "{query.Book}:")
-        .Replace("\"get version\"", "new GetVersion(query.Book)")
-        .Replace("\"new version\"", "new NewVersion(change.Book)")
-        .ToString();
+    private static string ForAnyBook(string server) => server
+        .Edit("Server(Service", "BookServer(Service")
+        .Edit("new GetPrice()", "query")
+        .Edit("GetPrice", "GetBook")
+        .Edit("SetPrice", "SetBook")
+        .Edit("PriceRow", "Price")
+        .Edit("<Price>", "<BookPrice>")
+        .Edit("out Price?", "out BookPrice?")
+        .Edit("\"dune\"", "query.Book")
+        .Edit("dune:", "{query.Book}:")
+        .Edit("\"get version\"", "new GetVersion(query.Book)")
+        .Edit("\"new version\"", "new NewVersion(change.Book)");
 
     private static ServiceProvider CreateServer(IDistributedCache shared) =>
         new ServiceCollection().AddSingleton(shared).AddHybridCache().Services.BuildServiceProvider();

@@ -96,7 +96,7 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
     [Fact]
     public async Task Withdraw_AtTheSameInstantOnBothSides_LeavesOneBalance() => Assert.Matches(
         "AP +Ann gets 80 euros, and Bob gets 70 euros +€30\n",
-        await chapter.RunAsync(chapter.Source("money-table").Replace("after: 1.", "after: 0.5.", StringComparison.Ordinal)));
+        await chapter.RunAsync(chapter.Source("money-table").Edit("after: 1.", "after: 0.5.")));
 
     [Fact]
     public async Task LocalStore_UnderPartitions_AlwaysRespondsAndConvergesButIsStale() =>
@@ -133,8 +133,8 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
         await chapter.RunCellsAsync("heartbeat-messages");
 
         var result = await chapter.RunAsync(chapter.Source("ex5-stub")
-            .Replace("app.Home", "\"Paris\"", StringComparison.Ordinal)
-            .Replace("throw new NotSolvedException();", "", StringComparison.Ordinal));
+            .Edit("app.Home", "\"Paris\"")
+            .Edit("throw new NotSolvedException();", ""));
 
         Assert.Contains("Solved", result);
         Assert.Contains("While Paris is cut off, Bob gets none", result);

@@ -115,12 +115,12 @@ public sealed class ClockChapterTests(ClockChapterTests.Chapter chapter) : IClas
     public async Task LamportReplica_ChangedAsThePromptSays_KeepsTheFixOnlyIfItCatchesUp(string onReceive, string expected)
     {
         await chapter.RunAsync(chapter.Source("lamport-replica")
-            .Replace("class LamportReplica", "class BusyReplica", StringComparison.Ordinal)
-            .Replace("long counter;", """long counter = city == "Frankfurt" ? 100 : 0;""", StringComparison.Ordinal)
-            .Replace("counter = Math.Max(counter, price.Stamp) + 1;", onReceive, StringComparison.Ordinal));
+            .Edit("class LamportReplica", "class BusyReplica")
+            .Edit("long counter;", """long counter = city == "Frankfurt" ? 100 : 0;""")
+            .Edit("counter = Math.Max(counter, price.Stamp) + 1;", onReceive));
 
         Assert.Contains(expected, await chapter.RunAsync(
-            chapter.Source("lamport-run").Replace("LamportReplica", "BusyReplica", StringComparison.Ordinal)));
+            chapter.Source("lamport-run").Edit("LamportReplica", "BusyReplica")));
     }
 
     [Theory]

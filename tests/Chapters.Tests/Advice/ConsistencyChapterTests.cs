@@ -110,7 +110,7 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
     [InlineData("Math.Max(Token, version)", "version", "monotonic reads, read-your-writes")]
     public async Task Session_EditedAndUnderUnstagedFaults_BreaksOnlyTheseGuarantees(string find, string replace, string broken)
     {
-        var session = chapter.Source("session").Replace(find, replace, StringComparison.Ordinal);
+        var session = chapter.Source("session").Edit(find, replace);
 
         Assert.Equal(broken, await chapter.RunAsync($"{session}\n{CheckSessions}"));
     }

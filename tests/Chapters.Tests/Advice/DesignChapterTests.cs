@@ -206,7 +206,7 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
 
         var books = await chapter.RunAsync($$"""
             {{chapter.Source("search-fixed").Split("Console.")[0]}}
-            {{provider.Replace("TwoStepProvider", "EditedProvider", StringComparison.Ordinal)}}
+            {{provider.Edit("TwoStepProvider", "EditedProvider")}}
             var twoClicks = new Simulation(seed: 1);
             twoClicks.AddUser("Ann again", after: 500.Milliseconds, ann => ann.Call("Shop", "buy"));
             twoClicks.Network.Install(message =>
@@ -246,11 +246,8 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
         Describe(RunOrder(new Simulation(seed: 1), CancelingShop, UndecidedProvider))
         """));
 
-    private string Edit(string cell, string from, string to)
-    {
-        Assert.Contains(from, chapter.Source(cell));
-        return chapter.Source(cell).Replace(from, to, StringComparison.Ordinal);
-    }
+    private string Edit(string cell, string from, string to) =>
+        chapter.Source(cell).Edit(from, to);
 
     private Task<string?> SearchAsync(string declarations, string design) => chapter.RunAsync($$"""
         {{declarations}}

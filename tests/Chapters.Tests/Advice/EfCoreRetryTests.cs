@@ -126,7 +126,7 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
     [Fact]
     public async Task Retry_KeepsTheChangeTrackerWithOneRival_HidesTheBug() => Assert.Equal(
         "Sold: 2. In stock: 1.",
-        await SellAsync(lab.Source("ef-trap").Replace("customers: 20", "customers: 2", StringComparison.Ordinal)));
+        await SellAsync(lab.Source("ef-trap").Edit("customers: 20", "customers: 2")));
 
     [Fact]
     [Trait("Runs", "InFull")]
@@ -191,7 +191,7 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
     [Trait("Runs", "InFull")]
     public async Task BothWaysToSell_AtLowAndHighTraffic_KeepTheBooks(int customers) => Assert.Equal(
         $"token: balanced; atomic: {customers} sold, 0 left",
-        await LoseResponsesAsync(RetryLoop.Replace("int BookId);", ShopOrder, StringComparison.Ordinal), $$"""
+        await LoseResponsesAsync(RetryLoop.Edit("int BookId);", ShopOrder), $$"""
             {{Checkout("RushCheckout", level: "")}}
 
             var rushShop = new ShopContext(database, retries: false);
@@ -217,14 +217,14 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
     public async Task TrySellCopy_WithoutTheOrder_TakesTwoCopies() => Assert.Equal(
         "sold, 1 taken; sold, 2 taken",
         await LoseResponsesAsync(
-            RetryLoop.Replace("db.Orders.Add(order);", "", StringComparison.Ordinal),
+            RetryLoop.Edit("db.Orders.Add(order);", ""),
             "await LoseEachResponse((db, order) => TrySellCopyAsync(db, order, default))"));
 
     [Fact]
     public async Task AtomicUpdate_AnyResponseIsLost_TakesOneCopyOnlyWithTheOrderAndTheStrategy() => Assert.Equal(
         "sold, 1 taken; throws, 0 taken / sold, 1 taken / sold, 1 taken; sold, 2 taken / throws",
-        await LoseResponsesAsync(RetryLoop.Replace("int BookId);", ShopOrder, StringComparison.Ordinal), $$"""
-            {{Checkout("WithSavepoints", level: "").Replace("Enabled = false", "Enabled = true", StringComparison.Ordinal)}}
+        await LoseResponsesAsync(RetryLoop.Edit("int BookId);", ShopOrder), $$"""
+            {{Checkout("WithSavepoints", level: "").Edit("Enabled = false", "Enabled = true")}}
             {{Checkout("SerializableCheckout", level: "IsolationLevel.Serializable")}}
 
             async Task<bool> SellOutsideTheStrategy(ShopContext db, Order order)
@@ -325,7 +325,7 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
 
             {{ReaderSession.ListingOf("16-transactions.ipynb", "at-work")}}
             {{ReaderSession.ListingOf("16-transactions.ipynb", "execution-strategy")
-                .Replace("BeginTransactionAsync(", $"BeginTransactionAsync({level}", StringComparison.Ordinal)}}
+                .Edit("BeginTransactionAsync(", $"BeginTransactionAsync({level}")}}
         }
         """;
 
@@ -333,7 +333,7 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
     private Task<string?> LoseResponsesAsync(string listing, string sales) => lab.RunOnPostgresAsync(string.Join(
         '\n', "using System.ComponentModel.DataAnnotations;", "using Microsoft.EntityFrameworkCore;",
         LossyProxy, listing, LoseEachResponse, sales)
-        .Replace("LoseEachResponse", $"LoseEachResponse{Guid.NewGuid():N}", StringComparison.Ordinal));
+        .Edit("LoseEachResponse", $"LoseEachResponse{Guid.NewGuid():N}"));
 
     private Task<string?> SellAsync(params string[] cells) => lab.RunOnPostgresAsync(
     [

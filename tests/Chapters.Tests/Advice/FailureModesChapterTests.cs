@@ -171,7 +171,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     [InlineData("policy-chart", "b.ErrorRate = 1", "b.ErrorRate = 0.5", "15 (b is slow), 42 (b returns errors)")]
     public async Task Cell_ChangedAsThePromptSays_ShowsTheEffect(string cell, string from, string to, string expected)
     {
-        var text = await chapter.RunAsync(chapter.Source(cell).Replace(from, to, StringComparison.Ordinal));
+        var text = await chapter.RunAsync(chapter.Source(cell).Edit(from, to));
 
         Assert.Contains(expected, text);
     }
@@ -353,7 +353,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     [InlineData("(state, consecutiveFailures) = (State.HalfOpen, 0);")]
     public async Task Breaker_WithMoreThanOneTrial_StallsAgain(string instead)
     {
-        await chapter.RunAsync(chapter.Source("breaker").Replace("state = State.HalfOpen;", instead, StringComparison.Ordinal));
+        await chapter.RunAsync(chapter.Source("breaker").Edit("state = State.HalfOpen;", instead));
         await chapter.RunCellsAsync("helper-chart", "breaker");
 
         Assert.Equal("True", await chapter.RunAsync("""$"{withBreaker.Seconds[13..22].Max(second => second.Stuck) > 5}" """));

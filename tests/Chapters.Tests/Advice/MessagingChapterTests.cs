@@ -40,7 +40,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
         var source = Change("cashier", before, after);
 
         var failing = await chapter.RunAsync($$"""
-            {{source.Replace("PayOrDeadLetter", "Cashier", StringComparison.Ordinal)}}
+            {{source.Edit("PayOrDeadLetter", "Cashier")}}
             Unstaged.FailingSeeds({{Sweep.Of(300, 30)}}, 1.Seconds, faults =>
             {
                 var store = new HashSet<string>();
@@ -133,7 +133,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
         var award = Change("together", "account SET balance = balance - 20", "points SET total = total + 1");
 
         Assert.Equal(expected, await chapter.RunAsync($$"""
-            {{award.Split("\n\n")[0].Replace("DebitInTransaction", "AwardPoint", StringComparison.Ordinal)}}
+            {{award.Split("\n\n")[0].Edit("DebitInTransaction", "AwardPoint")}}
             var shared = Worker.Start(paymentSchema + "CREATE TABLE points AS SELECT 0 AS total;");
             string KeyOf(string operation, string order) => $"{{key}}";
             foreach (var order in new[] { "order 1", "order 2", "order 1" })
@@ -152,7 +152,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
         string notebook, string cell, string published)
     {
         var design = ReaderSession.SourceOf(notebook, cell).Split("Chapter12.")[0]
-            .Replace("throw new NotSolvedException();", "", StringComparison.Ordinal);
+            .Edit("throw new NotSolvedException();", "");
 
         Assert.Equal(published, await chapter.RunAsync($$"""
             {{design}}
@@ -177,7 +177,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     [InlineData($"var receipt = {CallBank} Ack(app, message); await receipt;")]
     public async Task Ack_NextToTheCharge_StillLeavesADangerousCrash(string steps) =>
         Assert.Contains("Moved can lose a charge", await chapter.RunAsync($"""
-            {Change("payment", ChargeThenAck, steps).Replace("Task Ack", "Task MovedAck", StringComparison.Ordinal)}
+            {Change("payment", ChargeThenAck, steps).Edit("Task Ack", "Task MovedAck")}
             CrashAtEveryMoment(RunCheckout, ("moved", MovedAckLast))
             """));
 
@@ -222,7 +222,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     [Fact]
     public async Task Relay_ChangedAsThePromptSays_LosesAMessage()
     {
-        var lines = chapter.Source("outbox-run").Replace("Outbox", "Swapped", StringComparison.Ordinal).Split('\n');
+        var lines = chapter.Source("outbox-run").Edit("Outbox", "Swapped").Split('\n');
         Array.Reverse(lines, Array.FindIndex(lines, line => line.Contains("shop.Send", StringComparison.Ordinal)), 2);
 
         Assert.Matches("send: order 1 +1 +0", await chapter.RunAsync(string.Join('\n', lines)));
@@ -233,7 +233,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
         "in DLQ 1, paid 39",
         await chapter.RunAsync($$"""
             {{Change("outage", "malformed: []", "malformed: [poison]")
-                .Replace("RunOutage(", "RunPoisoned(int poison, ", StringComparison.Ordinal)}}
+                .Edit("RunOutage(", "RunPoisoned(int poison, ")}}
             string.Join("; ", (
                 from order in Enumerable.Range(1, 40)
                 from maxInFlight in new[] { 1, 40 }
@@ -267,7 +267,7 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     [Fact]
     public async Task Saga_ChangedAsThePromptSays_RefundsNothing()
     {
-        var changed = chapter.Source("saga-island").Replace("\"ship\"", "\"charge\"", StringComparison.Ordinal);
+        var changed = chapter.Source("saga-island").Edit("\"ship\"", "\"charge\"");
 
         Assert.Contains("The saga runs reserve, charge, release.", await chapter.RunAsync(changed));
     }
@@ -275,13 +275,11 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     // A changed cell gets other names, so that the other tests keep the chapter's code.
     private static string Copy(string source) =>
         new[] { "DebitInTransaction", "RelayOutbox", "SaveWithOutbox" }
-            .Aggregate(source, (text, name) => text.Replace(name, $"{name}Copy", StringComparison.Ordinal));
+            .Where(source.Contains)
+            .Aggregate(source, (text, name) => text.Edit(name, $"{name}Copy"));
 
-    private string Change(string cell, string before, string after)
-    {
-        Assert.Contains(before, chapter.Source(cell));
-        return chapter.Source(cell).Replace(before, after, StringComparison.Ordinal);
-    }
+    private string Change(string cell, string before, string after) =>
+        chapter.Source(cell).Edit(before, after);
 
     public sealed class Chapter() : ReaderSession("12-messages.ipynb")
     {

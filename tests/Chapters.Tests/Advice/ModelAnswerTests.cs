@@ -167,7 +167,7 @@ public sealed class ModelAnswerTests(ModelAnswerTests.Solutions solutions) : ICl
     {
         var shown = await solutions.RunAsync($$"""
             int Overwrite(int version, int token) => version;
-            {{SessionToken.Replace("Math.Max", merge, StringComparison.Ordinal)}}
+            {{SessionToken.Edit("Math.Max", merge)}}
 
             var sim = BuildShop();
             var cookies = new Dictionary<string, int>();

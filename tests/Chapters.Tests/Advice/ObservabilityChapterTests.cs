@@ -193,7 +193,7 @@ public sealed class ObservabilityChapterTests(ObservabilityChapterTests.Chapter 
     public async Task GetFingerprint_ChangedAsThePromptSays_HidesTheNewIssue()
     {
         await chapter.RunAsync(
-            chapter.Source("fingerprint").Replace("FirstOrDefault(IsOurCode)", "First()", StringComparison.Ordinal));
+            chapter.Source("fingerprint").Edit("FirstOrDefault(IsOurCode)", "First()"));
         var firstReleases = await chapter.RunAsync("string.Join(' ', issues.Select(issue => issue.First().Release))");
         await chapter.RunCellsAsync("fingerprint");
 
@@ -208,7 +208,7 @@ public sealed class ObservabilityChapterTests(ObservabilityChapterTests.Chapter 
         await chapter.RunCellsAsync("measure", "omission-run");
 
         var table = await chapter.RunAsync(
-            chapter.Source("omission-table").Replace("100.Seconds", "1.Seconds", StringComparison.Ordinal));
+            chapter.Source("omission-table").Edit("100.Seconds", "1.Seconds"));
 
         Assert.Matches(@"p99 +0\.001 s +0\.001 s\s+p99\.9 +0\.001 s +0\.[1-9]", table);
     }

@@ -72,7 +72,7 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
                 });
             }
 
-            {{pay.Replace("Pay(Caller", "PayOverTcp(LoopbackShop", StringComparison.Ordinal)}}
+            {{pay.Edit("Pay(Caller", "PayOverTcp(LoopbackShop")}}
 
             var listener = new TcpListener(System.Net.IPAddress.Loopback, 0);
             listener.Start();

@@ -90,7 +90,7 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     {
         Assert.Contains($"`{version}`", chapter.Source("slow-clock-why"));
         await chapter.RunAsync(
-            chapter.Source("reactivate").Replace("Version: clockMs", version, StringComparison.Ordinal));
+            chapter.Source("reactivate").Edit("Version: clockMs", version));
         await chapter.RunCellsAsync("slow-clock");
 
         var slider = (await chapter.MoveAsync()).Inputs[0];

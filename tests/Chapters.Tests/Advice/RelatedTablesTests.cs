@@ -15,8 +15,8 @@ public sealed class RelatedTablesTests(PostgresServerSession lab) : IClassFixtur
         string token, string columns, string rowLock, string expected)
     {
         var query = ReaderSession.ListingOf("16-transactions.ipynb", "ef-locks")
-            .Replace("*", columns, StringComparison.Ordinal)
-            .Replace("NO KEY UPDATE", rowLock, StringComparison.Ordinal);
+            .Edit("*", columns)
+            .Edit("NO KEY UPDATE", rowLock);
 
         Assert.StartsWith(expected, await RunAsync(token, $$""""
             int[] bookIds = [1];

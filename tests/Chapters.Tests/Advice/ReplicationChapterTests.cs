@@ -295,7 +295,7 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
     [Fact]
     public async Task Comparison_InALongerPartition_LosesMoreOnlyWithoutALease() => Assert.Matches(
         "Asynchronous, 200 lost.*With a lease, 9 lost",
-        await chapter.RunAsync(chapter.Source("coast-cut-off").Replace("10], start: 10", "20], start: 20", StringComparison.Ordinal)));
+        await chapter.RunAsync(chapter.Source("coast-cut-off").Edit("10], start: 10", "20], start: 20")));
 
     [Fact]
     public async Task FencingListing_OldHolderWritesAfterTheNewOneRecordsItsToken_ChangesNoRow()

@@ -279,7 +279,7 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
     public async Task CheckoutPage_AsTheStubPrintsIt_RepeatsItsPost()
     {
         var design = chapter.Source("ex4-stub")
-            .Replace("throw new NotSolvedException();", "", StringComparison.Ordinal);
+            .Edit("throw new NotSolvedException();", "");
 
         Assert.Contains("A repeated POST reserves another copy", await chapter.RunAsync(design));
     }
@@ -307,9 +307,9 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
         var options = $$"""new CheckOptions { Progress = ProgressFile.In(@"{{progress["work"]}}") }""";
 
         var verdict = await chapter.RunAsync(model
-            .Replace(ModelCall, getDate, StringComparison.Ordinal)
-            .Replace("=> CheckoutPage", $"=> CheckoutPage, {options}", StringComparison.Ordinal)
-            .Replace("var http", $"{Startup} var http", StringComparison.Ordinal));
+            .Edit(ModelCall, getDate)
+            .Edit("=> CheckoutPage", $"=> CheckoutPage, {options}")
+            .Edit("var http", $"{Startup} var http"));
 
         Assert.Contains("Your page keeps its deadline", verdict);
     }
@@ -379,11 +379,8 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
         await ChangeAsync("brownout-run", "> 5", "> 25");
         Assert.Equal("True", await reader.RunAsync("(MeasureThroughput(300, true) == MeasureThroughput(300, false)).ToString()"));
 
-        Task<string?> ChangeAsync(string cellId, string before, string after)
-        {
-            Assert.Contains(before, reader.Source(cellId));
-            return reader.RunAsync(reader.Source(cellId).Replace(before, after, StringComparison.Ordinal));
-        }
+        Task<string?> ChangeAsync(string cellId, string before, string after) =>
+            reader.RunAsync(reader.Source(cellId).Edit(before, after));
     }
 
     [Theory]
@@ -404,14 +401,14 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
     // Copies the chapter's functions for a real process, with attempts long enough for a busy machine.
     private Task<string?> RunForRealAsync(string code) => chapter.RunAsync(string.Join('\n', [
         RealProcess,
-        .. RealCells.Select(id => chapter.Source(id)
-            .Replace("using System.Net;", "", StringComparison.Ordinal)
-            .Replace("(Caller app", "(RealProcess app", StringComparison.Ordinal)
-            .Replace("WithTimeout", "RealWithTimeout", StringComparison.Ordinal)
-            .Replace("CallWithBudget", "RealCallWithBudget", StringComparison.Ordinal)
-            .Replace("CallWithRetries", "RealCallWithRetries", StringComparison.Ordinal)
-            .Replace("GetByDeadline", "RealGetByDeadline", StringComparison.Ordinal)
-            .Replace("60.Milliseconds", "1.Minutes", StringComparison.Ordinal)),
+        string.Join('\n', RealCells.Select(chapter.Source))
+            .Edit("using System.Net;", "")
+            .Edit("(Caller app", "(RealProcess app")
+            .Edit("WithTimeout", "RealWithTimeout")
+            .Edit("CallWithBudget", "RealCallWithBudget")
+            .Edit("CallWithRetries", "RealCallWithRetries")
+            .Edit("GetByDeadline", "RealGetByDeadline")
+            .Edit("60.Milliseconds", "1.Minutes"),
         code,
     ]));
 

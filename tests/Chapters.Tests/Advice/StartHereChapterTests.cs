@@ -40,8 +40,8 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
     public async Task VersionedStore_UnderUnstagedFaults_ConvergesOnlyWithItsVersionCheckAndNoCrash()
     {
         await chapter.RunAsync($"{UnstagedFaults.Cell}\n{FindFailingSeeds}\n" + chapter.Source("state-machine")
-            .Replace("VersionedStore", "UncheckedStore", StringComparison.Ordinal)
-            .Replace(" when copy.Version > held.Version", "", StringComparison.Ordinal));
+            .Edit("VersionedStore", "UncheckedStore")
+            .Edit(" when copy.Version > held.Version", ""));
 
         Assert.Equal("", await chapter.RunAsync("FindFailingSeeds(peer => new VersionedStore(peer), FaultKind.Crash)"));
         Assert.NotEqual("", await chapter.RunAsync("FindFailingSeeds(peer => new VersionedStore(peer))"));
@@ -95,7 +95,7 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
         await chapter.RunCellsAsync("store-run", "build-shop", "draw-cart");
 
         var picture = await chapter.RunAsync(chapter.Source("first-failure")
-            .Replace("""sim.Faults.Partition("left", "right")""", fault, StringComparison.Ordinal));
+            .Edit("""sim.Faults.Partition("left", "right")""", fault));
 
         Assert.Contains(outcome, picture);
     }
@@ -132,7 +132,7 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
     public void PictureWithVersions_RunsThePrimaryOfTheExercise()
     {
         var primary = chapter.Source("ex4-stub").Split("    throw")[0]
-            .Replace("VersionedPrimary", "NumberingPrimary", StringComparison.Ordinal);
+            .Edit("VersionedPrimary", "NumberingPrimary");
 
         Assert.Contains(primary + "}", chapter.Source("versioned-run"));
     }

@@ -155,7 +155,7 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
         Assert.Contains(cut, chapter.Source("rush-predict"));
 
         var picture = await chapter.RunAsync(
-            Change("race", "sim.Run();", $"{cut} sim.Run();").Replace("RunRace", "RunCutRace", StringComparison.Ordinal));
+            Change("race", "sim.Run();", $"{cut} sim.Run();").Edit("RunRace", "RunCutRace"));
 
         Assert.Contains("from 3 to 1", picture);
         Assert.DoesNotContain("Invariant broken", picture);
@@ -167,7 +167,7 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     public async Task TwoOrders_EditedSoThatNoSaleIsLost_ReportNoOverwrite(string before, string after, string title)
     {
         var text = await chapter.RunAsync(
-            Change("lost-run", before, after).Replace("RunTwoOrders", "RunEditedOrders", StringComparison.Ordinal));
+            Change("lost-run", before, after).Edit("RunTwoOrders", "RunEditedOrders"));
 
         Assert.Matches($"^({title}) at read committed", text);
         Assert.DoesNotContain("overwrites", text);
@@ -215,17 +215,13 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
         const string save = """app.Call<bool>("store", new SaveBook(sold))""";
         var trySave = chapter.Source("ex4-stub").Split("\n\n")[1];
         var solution = ReaderSession.SourceOf("solutions/16-transactions.ipynb", "ex4-solution");
-        Assert.Contains(save, solution);
 
         Assert.Contains("Your design survived", await chapter.RunAsync(
-            $"{trySave}\n{solution.Replace(save, "TrySave(app, sold)", StringComparison.Ordinal)}"));
+            $"{trySave}\n{solution.Edit(save, "TrySave(app, sold)")}"));
     }
 
-    private string Change(string cell, string before, string after)
-    {
-        Assert.Contains(before, chapter.Source(cell));
-        return chapter.Source(cell).Replace(before, after, StringComparison.Ordinal);
-    }
+    private string Change(string cell, string before, string after) =>
+        chapter.Source(cell).Edit(before, after);
 
     public sealed class Chapter() : ReaderSession("16-transactions.ipynb")
     {

@@ -26,7 +26,7 @@ public sealed class DesignSearchTests
 
         Assert.Contains("scenario = sim => Run(sim, false);", test);
         Assert.Equal("fails", await session.TextOfAsync($"{test}\nTest();"));
-        Assert.Equal("passes", await session.TextOfAsync($"{test.Replace("sim, false", "sim, true")}\nTest();"));
+        Assert.Equal("passes", await session.TextOfAsync($"{test.Edit("sim, false", "sim, true")}\nTest();"));
         Assert.Matches("(?s)Fault: .*Invariant broken", await session.TextOfAsync("Console.Write(Lifelines.Of(bug));"));
         Assert.StartsWith("No failure", await session.TextOfAsync("Console.Write(FaultSearch.Run(sim => Run(sim, true)));"));
     }

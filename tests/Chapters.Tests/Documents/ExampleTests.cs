@@ -86,7 +86,7 @@ public sealed class ExampleTests
 
         Assert.Matches("(?s)placed twice.*orders gains.*<img ", await ResultOfAsync(session, design, MimeBundle.Html));
         Assert.Contains("replace `List<Order>` with `HashSet<Order>`", advice);
-        await RunAsync(session, design.Replace("List<Order>", "HashSet<Order>"));
+        await RunAsync(session, design.Edit("List<Order>", "HashSet<Order>"));
 
         var verdict = await session.TextOfAsync("Console.Write(search);");
         Assert.StartsWith("No failure", verdict);

@@ -27,8 +27,7 @@ internal sealed class Listings(string page)
     public string Edited(int diffs) => _blocks["diff"].Take(diffs).Aggregate(Code[0], (code, diff) =>
     {
         var before = Without('+', diff);
-        Assert.Contains(before, code);
-        return code.Replace(before, Without('-', diff));
+        return code.Edit(before, Without('-', diff));
     });
 
     private static string Without(char mark, string diff) =>

@@ -33,7 +33,7 @@ public sealed class LiveChallengeTests(LiveEngine engine)
         Assert.Contains("Not solved yet", await CheckAsync(open, stage: 1));
         await FailWithAWrongNodeAsync(open);
 
-        await PasteAsync(open, stage: 3, Node.Source.Replace("throw new NotSolvedException();", "while (true) { }"));
+        await PasteAsync(open, stage: 3, Node.Source.Edit("throw new NotSolvedException();", "while (true) { }"));
         Assert.Contains("This looks like an infinite loop.", await CheckAsync(open, stage: 1));
 
         var solution = await ShowSolutionAsync(open, stage: 3);

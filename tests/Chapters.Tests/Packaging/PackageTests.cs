@@ -75,7 +75,7 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
         File.Copy(Path.Combine(Book.Root, "tests", "Chapters.Tests", "Packaging", "UserTests.cs.txt"), _folder["UserTests.cs"]);
         _folder.Write("Checkout.cs", Listings.ModelingGuide.Edited(diffs: 3));
         _folder.Write("CheckoutTests.cs", Listings.ModelingGuide.Code[^1] // With the guide's advice for xUnit v3.
-            .Replace("(Checkout.Run)", "(Checkout.Run, cancellationToken: TestContext.Current.CancellationToken)"));
+            .Edit("(Checkout.Run)", "(Checkout.Run, cancellationToken: TestContext.Current.CancellationToken)"));
         WriteProject($"""
             <PackageReference Include="xunit.v3" Version="{XunitVersion}" />
             <PackageReference Include="Fundamentals.Charts;Fundamentals.Labs" Version="{Version}" />
@@ -145,7 +145,7 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
                 <RestorePackagesPath>{_folder["obj/packages"]}</RestorePackagesPath>
                 <RestoreAdditionalProjectFallbackFolders>{cache}</RestoreAdditionalProjectFallbackFolders>
               </PropertyGroup>
-              {Listings.ModelingGuide.ProjectSettings.Replace("CLONE/artifacts/packages", tool.Feed)}
+              {Listings.ModelingGuide.ProjectSettings.Edit("CLONE/artifacts/packages", tool.Feed)}
               <ItemGroup>{items}</ItemGroup>
             </Project>
             """);
