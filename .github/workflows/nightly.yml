@@ -2,6 +2,10 @@ name: Nightly
 
 on:
   workflow_dispatch:
+    inputs:
+      day:
+        description: The day whose share of the rotation to run, such as Tuesday. Leave it empty for today's.
+        type: string
   schedule:
     - cron: "17 2 * * *"
 
@@ -15,6 +19,7 @@ env:
   DOTNET_TieredPGO: "0"
   # Warnings are errors.
   FUNDAMENTALS_STRICT: "true"
+  FUNDAMENTALS_DAY: ${{ inputs.day }}
 
 jobs:
   # The full tier, with one job for each part.

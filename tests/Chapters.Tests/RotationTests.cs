@@ -14,6 +14,16 @@ public sealed class RotationTests
     public void DayOf_ManyNames_UsesEveryDayOfTheWeekAndNoOther() => Assert.Equal(
         Enum.GetValues<DayOfWeek>(), Notebooks.Select(name => (DayOfWeek)Sweep.DayOf(name)).Distinct().Order());
 
+    [Theory]
+    [InlineData(null, DayOfWeek.Friday)]
+    [InlineData("", DayOfWeek.Friday)]
+    [InlineData("Tuesday", DayOfWeek.Tuesday)]
+    [InlineData("sunday", DayOfWeek.Sunday)]
+    [InlineData("9", null)]
+    [InlineData("Monday,Tuesday", null)]
+    public void ChooseDay_OnAFriday_FollowsTheSetting(string? setting, DayOfWeek? expected) =>
+        Assert.Equal(expected, Sweep.ChooseDay(setting, DayOfWeek.Friday));
+
     [Fact]
     public void Of_All_HasEveryNotebook() => Assert.Equal(Notebooks, Rotation.Of(Notebooks, 0, "all"));
 

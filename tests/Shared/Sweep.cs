@@ -11,10 +11,13 @@ internal static class Sweep
     /// <summary>The environment variable whose value <c>all</c> leaves nothing for another day.</summary>
     public const string Variable = "FUNDAMENTALS_NOTEBOOKS";
 
+    /// <summary>The environment variable that names the day whose share to run, such as <c>Tuesday</c>.</summary>
+    public const string DayVariable = "FUNDAMENTALS_DAY";
+
     private const int Days = 7;
 
-    /// <summary>Gets the day of the week in UTC, from 0 for Sunday, on which this run started.</summary>
-    public static int Today { get; } = (int)DateTime.UtcNow.DayOfWeek;
+    /// <summary>Gets or sets the day whose share this run has, from 0 for Sunday. It's set at startup.</summary>
+    public static int Today { get; set; }
 
     /// <summary>Gets whether the environment asks for everything, as before a release.</summary>
     public static bool IsAll { get; } = Environment.GetEnvironmentVariable(Variable) == "all";
@@ -24,6 +27,16 @@ internal static class Sweep
 
     /// <summary>Gets or sets whether searches take turns. <see cref="TestProgram"/> sets it at startup.</summary>
     public static bool Rotates { get; set; }
+
+    /// <summary>Gives the day that a setting names, or today without a setting, or null if it names no day.</summary>
+    public static DayOfWeek? ChooseDay(string? setting, DayOfWeek today)
+    {
+        if (string.IsNullOrEmpty(setting))
+            return today;
+
+        var isDay = Enum.GetNames<DayOfWeek>().Contains(setting, StringComparer.OrdinalIgnoreCase);
+        return isDay ? Enum.Parse<DayOfWeek>(setting, ignoreCase: true) : null;
+    }
 
     /// <summary>Gives how many cases this run tries: all, or the sample, which is a tenth by default.</summary>
     public static int Of(int all, int? sample = null, [CallerFilePath] string file = "") =>

@@ -14,6 +14,14 @@ internal static class TestProgram
             return 5;
         }
 
+        var dayName = Environment.GetEnvironmentVariable(Sweep.DayVariable);
+        if (Sweep.ChooseDay(dayName, DateTime.UtcNow.DayOfWeek) is not { } day)
+        {
+            await Console.Error.WriteLineAsync($"{Sweep.DayVariable} is '{dayName}'. Name a day, such as Tuesday.");
+            return 5;
+        }
+
+        Sweep.Today = (int)day;
         Sweep.IsWhole = selection.IsFull;
         Sweep.Rotates = selection.Rotates && !Sweep.IsAll;
 
