@@ -45,6 +45,21 @@ public sealed class ExampleTests
 
     [Fact]
     [Trait("Runs", "InCi")]
+    public async Task CoreReadme_EachExample_PrintsTheOutputShown()
+    {
+        var readme = new Listings("src/Fundamentals.Core/README.md");
+        using var session = await StartAsync();
+
+        List<string> outputs = [];
+        foreach (var example in readme.Code)
+            outputs.Add((await session.TextOfAsync(example)).ReplaceLineEndings("\n"));
+
+        Assert.NotEmpty(outputs);
+        Assert.Equal(readme.Text, outputs);
+    }
+
+    [Fact]
+    [Trait("Runs", "InCi")]
     public async Task ModelingGuide_StepByStep_FindsBothBugsAndThenPasses()
     {
         var (withoutFaults, search, test) = (Guide.Code[1], Guide.Code[2], Guide.Code[3]);
