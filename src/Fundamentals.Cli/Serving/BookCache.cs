@@ -39,6 +39,7 @@ internal sealed class BookCache
             Environment.Version.ToString(),
             Fingerprint.OfTimes(programs.SelectMany(folder => Fingerprint.FilesIn(folder, isSkipped: _ => true))),
             Fingerprint.OfContents(files.Where(file => HasExtension(file, CodeExtensions))));
+        // If a page starts to depend on another kind of file, add it here.
         var content = files
             .Where(file => HasExtension(file, TextExtensions) || EmbeddedPicture.TypeOf(file) is not null);
         // Any other file, such as a log, matters only in that a link to it is broken or not.

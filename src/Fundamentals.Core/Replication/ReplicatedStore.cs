@@ -2,7 +2,7 @@ namespace Fundamentals.Replication;
 
 /// <summary>
 /// A simulated key-value store with one node per replica, running any replication protocol. It records its clients'
-/// operations in a history for the consistency checkers.
+/// operations in a history for the consistency checkers, which assume that it starts empty.
 /// </summary>
 public sealed partial class ReplicatedStore
 {

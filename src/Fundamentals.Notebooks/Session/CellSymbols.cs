@@ -12,6 +12,9 @@ namespace Fundamentals.Notebooks.Session;
 /// Tells which line of a cell a stack frame stands at, from the symbols that the cell was compiled with: a browser's .NET
 /// reads none by itself.
 /// </summary>
+/// <remarks>
+/// Symbols cost a tenth of a small cell's time, but without them an exception that a cell prints has no line numbers.
+/// </remarks>
 internal static class CellSymbols
 {
     private static readonly ConditionalWeakTable<Assembly, CompiledCell> Cells = [];

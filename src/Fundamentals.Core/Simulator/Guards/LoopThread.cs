@@ -6,6 +6,7 @@ namespace Fundamentals.Simulator;
 /// <remarks>
 /// A run clears the thread's synchronization context, so that the code after an <c>await</c> resumes inline. It also
 /// clears the current activity, because a host's own trace headers would change the size of the clients' requests.
+/// A context of our own would keep semaphores and channels on this thread, but libraries such as Polly leave it.
 /// </remarks>
 internal sealed class LoopThread
 {
