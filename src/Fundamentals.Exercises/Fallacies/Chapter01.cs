@@ -1,3 +1,4 @@
+using Fundamentals.Exercises.Fallacies;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises;
@@ -42,12 +43,18 @@ public static partial class Chapter01
         Func<Client, string, Task> PayOrder, Action<Service> Server, Action<Service, List<string>> Ledger)>>
         RepairPayments { get; } = PaymentCluster.Repair();
 
+    /// <summary>
+    /// Gets exercise 1.6. The answer returns the startup of a cart page, which loads its books from a distant catalog
+    /// whose server is replaced. Every page must be right, within budgets for waiting, data and errors.
+    /// </summary>
+    public static Exercise<Func<Action<Service>>> RepairCartPage { get; } = CartPage.Repair();
+
     /// <summary>Gets all exercises, in order.</summary>
     public static IReadOnlyList<Exercise> All { get; } =
-        [ChargeOnce, PageFailureRate, TolerantReader, BreakPayments, RepairPayments];
+        [ChargeOnce, PageFailureRate, TolerantReader, BreakPayments, RepairPayments, RepairCartPage];
 
     /// <summary>Gets which of them are solved, according to the progress file in the current folder.</summary>
     public static ChapterProgress Progress =>
         ChapterProgress.Of("Chapter 01, the eight fallacies", All, ProgressFile.Here)
-            .WithCorePath(BreakPayments, RepairPayments);
+            .WithCorePath(RepairPayments, RepairCartPage);
 }

@@ -165,6 +165,15 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
             """));
     }
 
+    [Fact]
+    public async Task CartPage_AsTheStubPrintsIt_IsRightButMissesTheOtherBudgets()
+    {
+        var verdict = await chapter.RunAsync(chapter.Source("ex6-stub").Edit("throw new NotSolvedException();", ""));
+
+        Assert.Contains("meets 1 of 6 budgets", verdict);
+        Assert.Contains("wrong pages: 0", verdict);
+    }
+
     // ConnectCallback stands in for DNS, which HttpClient consults at the same point. The old server stays healthy.
     [Fact]
     [Trait("Runs", "InFull")]

@@ -1,0 +1,97 @@
+using Fundamentals.Exercises.Repairs;
+using Fundamentals.Simulator;
+
+namespace Fundamentals.Exercises.Fallacies;
+
+/// <summary>Compares a cart page's runs with its budgets, and reports the first one that it misses.</summary>
+internal static class CartVerdict
+{
+    private const int MaxMedianMs = 150, MaxWaitMs = 800;
+    private const int MaxKilobytesPerPage = 4;
+    private const int MaxFailedPages = 3;
+    private const double BytesPerKilobyte = 1000;
+    private const int MaxQuotedLength = 150;
+
+    public static Measurement Of(IReadOnlyList<CartRun> runs, Action<Simulation> watch)
+    {
+        Score[] scores =
+        [
+            Worst(CountWrongPages),
+            .. runs.Select(CountFailures),
+            Worst(MeasureMedian),
+            Worst(MeasureSlowest),
+            Worst(MeasureData),
+        ];
+        var missed = Array.Find(scores, score => !score.Budget.IsMet);
+        return new()
+        {
+            Chart = BudgetChart.Of([.. scores.Select(score => score.Budget)]),
+            Shortfall = missed is null ? null : Explain(missed),
+            Replay = missed?.Example is { } example ? missed.Run.Replay(example, watch) : null,
+        };
+
+        Score Worst(Func<CartRun, Score> measure) => runs.Select(measure).MaxBy(score => score.Budget.Value)!;
+    }
+
+    private static Score CountWrongPages(CartRun run)
+    {
+        var wrong = run.Visits.Where(visit => visit.IsWrong).ToList();
+        var budget = new Budget("wrong pages", wrong.Count, Limit: 0);
+        var fact = $"The content is wrong on {wrong.Count} of {CartRun.Customers} pages.";
+        return new(budget, fact, run, wrong.FirstOrDefault());
+    }
+
+    private static Score MeasureMedian(CartRun run)
+    {
+        var median = run.Visits.OrderBy(visit => visit.Wait).ElementAt(run.Visits.Count / 2);
+        var budget = new Budget("median wait", WaitMsOf(median), MaxMedianMs, "ms");
+        return new(budget, $"The median customer waits for {budget.Format(budget.Value)}.", run, median);
+    }
+
+    private static Score MeasureData(CartRun run)
+    {
+        var kilobytes = Math.Round(run.Bytes / BytesPerKilobyte / CartRun.Customers, digits: 1);
+        var budget = new Budget("data per page", kilobytes, MaxKilobytesPerPage, "KB");
+        var fact = $"The shop exchanges {budget.Format(kilobytes)} per page with the catalog and the registry.";
+        return new(budget, fact, run, Example: null);
+    }
+
+    private static Score CountFailures(CartRun run)
+    {
+        var failed = run.Visits.Where(visit => visit.HasFailed).ToList();
+        var name = run.Move.IsSilent ? "errors (silent)" : "errors (refused)";
+        var budget = new Budget(name, failed.Count, MaxFailedPages);
+        var fact = $"{failed.Count} of {CartRun.Customers} customers get no page.";
+        return new(budget, fact, run, failed.LastOrDefault());
+    }
+
+    private static Score MeasureSlowest(CartRun run)
+    {
+        var slowest = run.Visits.MaxBy(visit => visit.Wait)!;
+        var budget = new Budget("longest wait", WaitMsOf(slowest), MaxWaitMs, "ms");
+        return new(budget, $"A customer waits for {budget.Format(budget.Value)}.", run, slowest);
+    }
+
+    private static double WaitMsOf(CartVisit visit) => Math.Round(visit.Wait.TotalMilliseconds);
+
+    private static Shortfall Explain(Score missed)
+    {
+        var (budget, fact, run, example) = missed;
+        var message = run.FirstRejection is { } rejection ? $"{fact} {rejection}" : fact;
+        var tried = $"the catalog moves to {run.Move.NewServer}, and {run.Move.OldServer} {run.Move.Symptom}";
+        return example is { IsWrong: true }
+            ? new(message, tried, $"“{example.RightPage}” for {example.Customer}", Quote(example.Page))
+            : new(message, tried, $"at most {budget.Format(budget.Limit)}", budget.Format(budget.Value));
+    }
+
+    private static string Quote(object? page) => page switch
+    {
+        string { Length: > MaxQuotedLength } text => $"“{text[..MaxQuotedLength]}…”",
+        string text => $"“{text}”",
+        null => "null",
+        _ => "a response that isn't a string",
+    };
+
+    /// <summary>A figure of one run, the sentence that reports it, and a visit that shows it, if any does.</summary>
+    private sealed record Score(Budget Budget, string Fact, CartRun Run, CartVisit? Example);
+}
