@@ -53,6 +53,31 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         }
         """;
 
+    // Section 7's advice, with the window that Going deeper gives its breaker.
+    private const string Defaults = """
+        Func<Caller, Task<bool>> WithDefaults(int slots)
+        {
+            var bulkhead = new Bulkhead(slots);
+            var breaker = WithPolly(
+                new() { FailureRatio = 0.5, MinimumThroughput = 10, SamplingDuration = 10.Seconds });
+            return caller => bulkhead.Execute(caller, breaker);
+        }
+
+        // Each page calls one of the dependencies, which all get slow together.
+        (int PercentRejected, int Lost) RunDependencies(int count, int slotsEach, int cap, int seed)
+        {
+            var shop = new Shop("", workers: 10, healthyDisk, (ulong)seed);
+            var total = new Bulkhead(cap);
+            var calls = Enumerable.Range(0, count).Select(_ => WithDefaults(slotsEach)).ToList();
+            Serve(shop, caller => total.Execute(caller, calls[caller.Random.Next(count)]));
+            shop.AddCustomers(70, 2.Seconds, retries: 0);
+            SlowDownDisk(shop, 10.Seconds, 30.Seconds);
+            shop.RunUntil(30.Seconds);
+            var healthy = shop.Seconds[..10];
+            return (100 * healthy.Sum(second => second.FailedFast) / healthy.Sum(second => second.Sent), shop.Lost);
+        }
+        """;
+
     [Theory]
     [InlineData("Serve(shop)", "!IsUp(run, 35) && run.Seconds[^1].Queued > run.Seconds[25].Queued")]
     [InlineData("Serve(shop); shop.Machine.IsRefusing = true", "run.Lost == 0")]
@@ -218,7 +243,8 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     [InlineData(4)]
     public async Task RecommendedDefaults_AtAnyTraffic_LoseNoCustomerAndOpenTheBreaker(int slots)
     {
-        await chapter.RunCellsAsync("polly", "polly-chart", "defaults");
+        await chapter.RunCellsAsync("polly", "polly-chart");
+        await chapter.RunAsync(Defaults);
 
         Assert.Equal("", await chapter.RunAsync($$"""
             string.Join(' ', new[] { 2, 5, 30, 70 }.Where(load =>
@@ -227,26 +253,29 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
             """));
     }
 
+    // The shop can spare three workers. A cap of ten is none, because it has only ten.
     [Theory]
-    [InlineData(1, 50, 3, "PercentRejected: > 30")]
-    [InlineData(1, 50, 6, "PercentRejected: < 15, CustomersLost: 0")]
-    [InlineData(2, 10, 3, "CustomersLost: > 100")]
-    [InlineData(2, 10, 2, "PercentRejected: < 10, CustomersLost: < 20")]
-    [InlineData(2, 10, 1, "PercentRejected: > 20 and < 32, CustomersLost: 0")]
-    [InlineData(2, 50, 3, "PercentRejected: < 25, CustomersLost: 0")]
+    [InlineData(2, 2, 3, "PercentRejected: < 10, Lost: 0")]
+    [InlineData(3, 2, 3, "PercentRejected: < 10, Lost: 0")]
+    [InlineData(4, 2, 3, "PercentRejected: < 10, Lost: 0")]
+    [InlineData(6, 2, 3, "PercentRejected: < 10, Lost: 0")]
+    [InlineData(3, 1, 3, "PercentRejected: > 10")]
+    [InlineData(4, 2, 10, "Lost: > 100")]
     [Trait("Runs", "InFull")]
-    public async Task Bulkheads_OnEverySeed_WorkOnlyAtTheRulesSize(int count, int callMs, int slots, string result)
+    public async Task Bulkheads_OfSeveralDependencies_NeedSpareSlotsAndACap(
+        int count, int slots, int cap, string result)
     {
-        await chapter.RunCellsAsync("polly", "defaults");
+        await chapter.RunCellsAsync("polly");
+        await chapter.RunAsync(Defaults);
 
         Assert.Equal("", await chapter.RunAsync($$"""
             string.Join(' ', Enumerable.Range(1, 10)
-                .Select(seed => TrySize({{count}}, {{callMs}}, {{slots}}, (ulong)seed))
-                .Where(sizing => sizing is not { {{result}} }))
+                .Select(seed => RunDependencies({{count}}, {{slots}}, {{cap}}, seed))
+                .Where(run => run is not { {{result}} }))
             """));
     }
 
-    // With many dependencies, each one's share may be a single slot, which makes one call per timeout.
+    // The smallest bulkhead makes only one call per timeout.
     [Theory]
     [InlineData(2)]
     [InlineData(35)]
@@ -271,11 +300,14 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     }
 
     [Theory]
-    [InlineData("forTitles", false)]
-    [InlineData("new Bulkhead(2)", true)]
+    [InlineData("forTitles", 3, false)]
+    [InlineData("new Bulkhead(2)", 2, false)]
+    [InlineData("new Bulkhead(2)", 3, true)]
     [Trait("Runs", "InFull")]
-    public async Task HealthyDependency_BesideASlowOne_NeedsItsOwnBulkhead(string bulkhead, bool isReached) =>
+    public async Task HealthyDependency_BesideASlowOne_NeedsItsOwnBulkheadAndALargerCap(
+        string bulkhead, int cap, bool isReached) =>
         Assert.Equal($"{isReached}", await chapter.RunAsync($$"""
+            var forAll = new Bulkhead({{cap}});
             var forTitles = new Bulkhead(2);
             var forReviews = {{bulkhead}};
             var reviews = 0;
@@ -285,13 +317,13 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
                 reviews++;
                 return true;
             }
-            var mixed = OpenShop("", caller => caller.Random.Next(2) == 0
+            var mixed = OpenShop("", caller => forAll.Execute(caller, _ => caller.Random.Next(2) == 0
                 ? forTitles.Execute(caller, TryRecommend)
-                : forReviews.Execute(caller, Review));
+                : forReviews.Execute(caller, Review)));
             mixed.Sim.AddService("Reviews", app => RecommendationService(app, new(8.Milliseconds)));
             SlowDownDisk(mixed, 0.Seconds, 10.Seconds);
             mixed.RunUntil(10.Seconds);
-            (reviews > 300).ToString()
+            (reviews > 200).ToString()
             """));
 
     [Theory]
