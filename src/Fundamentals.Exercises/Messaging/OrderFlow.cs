@@ -37,7 +37,7 @@ internal static class OrderFlow
             + "is published twice?",
         "A delete has to name its rows, because the outbox can change before that request arrives, or arrives again. "
             + "The inbox needs a key that's the same for every publish of a line, and different for any other line.",
-        "Replace \"clear\" with a record Delete(OrderLine Line), and send it once the queue has confirmed that line. "
+        "Replace Clear with a record Delete(OrderLine Line), and send it once the queue has confirmed that line. "
             + "In the warehouse, use the order and the book together as the key.")
     {
         Original = (OrderDatabase, Relay, Warehouse),
@@ -51,7 +51,7 @@ internal static class OrderFlow
     private static void OrderDatabase(Service db, List<OrderLine> outbox)
     {
         db.Map("unsent", () => outbox.ToArray());
-        db.Map("clear", () => outbox.Clear());
+        db.Map((Clear _) => outbox.Clear());
     }
 
     private static void Relay(Service app) => app.Every(PollPeriod, async () =>
@@ -60,7 +60,7 @@ internal static class OrderFlow
         foreach (var line in batch)
             await app.Call(QueueName, new Publish(line));
         if (batch.Length > 0)
-            await app.Call(DatabaseName, "clear");
+            await app.Call(DatabaseName, new Clear());
     });
 
     private static void Warehouse(Service app, List<OrderLine> packed)
@@ -178,6 +178,8 @@ internal static class OrderFlow
         var publishes = ListPublished(run(FaultSchedule.Empty).Simulation).Count;
         return publishes > Lines.Length ? $"The queue got {publishes} messages for {Lines.Length} lines." : null;
     }
+
+    internal sealed record Clear;
 
     private sealed record PlaceOrder(int Order)
     {

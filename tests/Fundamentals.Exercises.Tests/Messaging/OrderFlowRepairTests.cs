@@ -100,7 +100,7 @@ public sealed class OrderFlowRepairTests() : RepairTests<Parts>(Chapter12.Repair
     {
         OrderLine[] batch = [];
         db.Map("unsent", () => batch = [.. outbox]);
-        db.Map("clear", () => outbox.RemoveAll(batch.Contains));
+        db.Map((OrderFlow.Clear _) => outbox.RemoveAll(batch.Contains));
     }
 
     private static Action<Service> ForEachLine(Func<Service, OrderLine, Task> forward) =>
@@ -147,7 +147,7 @@ public sealed class OrderFlowRepairTests() : RepairTests<Parts>(Chapter12.Repair
             await app.Call("queue", new Publish(line));
         var current = await app.Call<OrderLine[]>("orders", "unsent");
         if (batch.Length > 0 && current.SequenceEqual(batch))
-            await app.Call("orders", "clear");
+            await app.Call("orders", new OrderFlow.Clear());
     });
 
     private static void FollowWithCursor(Service app)
