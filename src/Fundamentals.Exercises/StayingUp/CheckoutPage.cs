@@ -4,18 +4,18 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.StayingUp;
 
-/// <summary>A page that sends an essential write and an optional read through the same Polly pipeline.</summary>
+/// <summary>A page that retries an essential write and an optional read in the same way.</summary>
 internal static class CheckoutPage
 {
     public static Exercise<Func<Action<Service>>> Repair() => new RepairIt<Action<Service>>(
         "13.4",
         "Repair the checkout page",
         "Ask of each call: is it safe to repeat, how long can it take, and can the page do without it?",
-        "The calls need different pipelines. The POST gets one long attempt. The GET gets short attempts, a retry "
+        "The calls need different treatment. The POST gets one long attempt. The GET gets short attempts, a retry "
             + "budget and a fallback. If one call waits for the other, their times add up.",
-        "Start both calls before you await either. Give stock only AddTimeout(250.Milliseconds). Give delivery 60 ms "
-            + "attempts and a catch. Create a RetryBudget in the startup, call RecordCall once per page, and set "
-            + "ShouldHandle = args => new(args.Outcome.Exception is not null && budget.TryAcquire()).")
+        "Start both calls before you await either. Call stock through WithTimeout, with 250 ms. Create a RetryBudget "
+            + "in the startup, and call delivery through CallWithBudget, in a function that catches a failure and "
+            + "returns a text without a date.")
     {
         Original = Original,
         Measure = Measure,
@@ -26,9 +26,11 @@ internal static class CheckoutPage
     private static void Original(Service app)
     {
         var http = app.Http();
+
+        // The attempts and pauses of the chapter's CallWithRetries.
         var pipeline = app.Resilience()
-            .AddRetry(new() { MaxRetryAttempts = 2, Delay = 10.Milliseconds, UseJitter = true })
-            .AddTimeout(80.Milliseconds)
+            .AddRetry(new() { MaxRetryAttempts = 2, DelayGenerator = retry => new(ChoosePause(retry.AttemptNumber)) })
+            .AddTimeout(60.Milliseconds)
             .Build();
 
         app.MapPost("/checkout/{customer}", async request =>
@@ -40,6 +42,9 @@ internal static class CheckoutPage
                 token => Send(HttpMethod.Get, $"http://delivery/dates/{customer}", token));
             return HttpReply.OfText($"{reservation}, {date}");
         });
+
+        TimeSpan? ChoosePause(int earlierRetries) =>
+            20.Milliseconds * Math.Pow(2, earlierRetries) * app.Random.NextDouble();
 
         async ValueTask<string> Send(HttpMethod method, string url, CancellationToken token)
         {

@@ -284,32 +284,23 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
         Assert.Contains("A repeated POST reserves another copy", await chapter.RunAsync(design));
     }
 
-    // The exercise says that the chapter's code will do, and its last hint gives the second form.
+    // The exercise says that the chapter's code will do, and the solution runs on a copy of it.
     [Theory]
-    [InlineData("return await CallWithBudget(app, budget, token => http.GetStringAsync(url, token));")]
-    [InlineData("budget.RecordCall(); return await hinted.ExecuteAsync(token => Send(HttpMethod.Get, url, token));")]
-    public async Task CheckoutPage_WithTheChaptersBudget_Passes(string getDate)
+    [InlineData("with-timeout", "ex4-retries")]
+    [InlineData("retry-loop", "ex4-retries")]
+    [InlineData("budget-class", "ex4-budget")]
+    [InlineData("budget-loop", "ex4-budget")]
+    public void Helper_InTheSolutions_IsTheChapters(string cell, string copy) =>
+        Assert.Contains(chapter.Source(cell), ReaderSession.SourceOf("solutions/13-staying-up.ipynb", copy));
+
+    [Fact]
+    public async Task CheckoutPage_WithTheChaptersBudget_Passes()
     {
-        const string ModelCall = "return await delivery.ExecuteAsync(token => Send(HttpMethod.Get, url, token));";
-        const string Startup = """
-            var budget = new RetryBudget();
-            var hinted = app.Resilience().AddRetry(new()
-            {
-                MaxRetryAttempts = 2,
-                Delay = 10.Milliseconds,
-                UseJitter = true,
-                ShouldHandle = args => new(args.Outcome.Exception is not null && budget.TryAcquire()),
-            }).AddTimeout(60.Milliseconds).Build();
-            """;
         var model = ReaderSession.SourceOf("solutions/13-staying-up.ipynb", "ex4-solution");
-        Assert.Contains(ModelCall, model);
         using var progress = new TemporaryFolder();
         var options = $$"""new CheckOptions { Progress = ProgressFile.In(@"{{progress["work"]}}") }""";
 
-        var verdict = await chapter.RunAsync(model
-            .Edit(ModelCall, getDate)
-            .Edit("=> CheckoutPage", $"=> CheckoutPage, {options}")
-            .Edit("var http", $"{Startup} var http"));
+        var verdict = await chapter.RunAsync(model.Edit("=> CheckoutPage", $"=> CheckoutPage, {options}"));
 
         Assert.Contains("Your page keeps its deadline", verdict);
     }
