@@ -166,12 +166,11 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     }
 
     [Fact]
-    public async Task CartPage_AsTheStubPrintsIt_IsRightButMissesTheOtherBudgets()
+    public async Task CartPage_AsTheStubPrintsIt_FailsOnceTheCatalogMoves()
     {
         var verdict = await chapter.RunAsync(chapter.Source("ex6-stub").Edit("throw new NotSolvedException();", ""));
 
-        Assert.Contains("meets 1 of 6 budgets", verdict);
-        Assert.Contains("wrong pages: 0", verdict);
+        Assert.Contains("9 of 30 customers get no page", verdict);
     }
 
     // ConnectCallback stands in for DNS, which HttpClient consults at the same point. The old server stays healthy.

@@ -151,8 +151,9 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     public async Task Relay_WhenTheBrokerRejectsOneLine_GetsPastItOnlyInTheSolution(
         string notebook, string cell, string published)
     {
-        var design = ReaderSession.SourceOf(notebook, cell).Split("Chapter12.")[0]
-            .Edit("throw new NotSolvedException();", "");
+        var design = ReaderSession.SourceOf(notebook, cell).Split("Chapter12.")[0];
+        if (cell == "ex6-stub")
+            design = design.Edit("throw new NotSolvedException();", "");
 
         Assert.Equal(published, await chapter.RunAsync($$"""
             {{design}}
