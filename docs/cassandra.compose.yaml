@@ -10,7 +10,7 @@ x-node: &node
     retries: 60
 x-settings: &settings
   CASSANDRA_SEEDS: 172.30.7.11
-  # With this snitch, a node that has the data serves the read itself instead of forwarding it.
+  # With this snitch, a node that has the data normally serves the read itself instead of forwarding it.
   CASSANDRA_ENDPOINT_SNITCH: GossipingPropertyFileSnitch
   MAX_HEAP_SIZE: 512M
   HEAP_NEWSIZE: 128M

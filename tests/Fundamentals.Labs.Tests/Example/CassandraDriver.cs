@@ -20,13 +20,15 @@ internal interface IStatement
     IStatement SetConsistencyLevel(ConsistencyLevel? consistency);
 }
 
-internal abstract class Cluster
+internal abstract class Cluster : IDisposable
 {
     public static Builder Builder() => throw new NotSupportedException();
 
     public abstract ICollection<Host> AllHosts();
 
     public abstract Task<ISession> ConnectAsync();
+
+    public abstract void Dispose();
 }
 
 internal abstract class Builder
