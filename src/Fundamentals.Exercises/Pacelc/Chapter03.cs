@@ -33,12 +33,20 @@ public static partial class Chapter03
     public static Exercise<Func<List<Task<string>>, int, Task<List<string>>>> WaitForQuorum { get; } =
         Exercises.WaitForQuorum.Make();
 
+    /// <summary>
+    /// Gets exercise 3.5. <c>ConfigureQuorums(quorums)</c> sets W and R, each from 1 to 3, for "card", "price",
+    /// "consent" and "reviews". Any choice passes that meets the chapter's rules for stale reads, latency and
+    /// partitions. A missing or unknown name, or a quorum out of range, fails the check.
+    /// </summary>
+    public static Exercise<Func<Action<Dictionary<string, (int W, int R)>>>> ChooseWhoWaits { get; } =
+        WhoWaits.Repair();
+
     /// <summary>Gets all exercises, in order.</summary>
     public static IReadOnlyList<Exercise> All { get; } =
-        [QuorumLatency, StaleReadProbability, ChooseQuorums, WaitForQuorum];
+        [QuorumLatency, StaleReadProbability, ChooseQuorums, WaitForQuorum, ChooseWhoWaits];
 
     /// <summary>Gets which of them are solved, according to the progress file in the current folder.</summary>
     public static ChapterProgress Progress =>
         ChapterProgress.Of("Chapter 03, PACELC", All, ProgressFile.Here)
-            .WithCorePath(QuorumLatency, WaitForQuorum);
+            .WithCorePath(QuorumLatency, ChooseWhoWaits);
 }

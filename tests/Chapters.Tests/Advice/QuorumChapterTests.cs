@@ -98,6 +98,24 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
             Assert.Equal(index < safeCount ? "safe" : "harm", (await chapter.MoveAsync((slider.Name, label))).OutcomeKind);
     }
 
+    [Fact]
+    public async Task PacelcPicture_AfterAnEdit_MarksOnlyTheReadsThatWereStale()
+    {
+        await chapter.RunCellsAsync("draw-pacelc");
+        var code = chapter.Source("library-run");
+
+        Assert.Contains("stale", await chapter.RunAsync(code));
+        Assert.DoesNotContain("stale", await chapter.RunAsync(code.Edit("ReadQuorum = quorum", "ReadQuorum = 3")));
+    }
+
+    [Fact]
+    public async Task WhoWaitsStub_WithoutItsThrow_RepeatsTheOpeningStory()
+    {
+        var result = await chapter.RunAsync(chapter.Source("ex5-stub").Edit("throw new NotSolvedException();", ""));
+
+        Assert.Contains("approves a thief's order", result);
+    }
+
     public sealed class Chapter() : ReaderSession("03-pacelc.ipynb")
     {
         public override async ValueTask InitializeAsync()
