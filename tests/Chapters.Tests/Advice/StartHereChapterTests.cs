@@ -7,6 +7,37 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
 {
     private const string Notebook = "00-start-here.ipynb";
 
+    // Two buyers who both read 1 both write 0, so the stock is never negative.
+    private const string LastBook = """
+        record SetStock(int Count);
+
+        void Stock(Service db)
+        {
+            var count = 1;
+            db.Map("read", () => count);
+            db.Map((SetStock update) => count = update.Count);
+            db.Map("take", () =>
+            {
+                if (count == 0)
+                    return "sold out";
+                count--;
+                return "paid";
+            });
+            db.Show(() => count);
+        }
+
+        async Task<string> ReadThenWrite(Caller user)
+        {
+            var count = await user.Call<int>("stock", "read");
+            if (count == 0)
+                return "sold out";
+            await user.Call("stock", new SetStock(count - 1));
+            return "paid";
+        }
+
+        Task<string> TakeAtomically(Caller user) => user.Call<string>("stock", "take");
+        """;
+
     // Ann writes from five tabs, on a lossy link. A run is wrong if right goes back or stays behind.
     private static readonly string FindFailingSeeds = $$"""
         string FindFailingSeeds(Func<string, IStateMachine> createStore, params FaultKind[] except) =>
@@ -100,13 +131,34 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
         Assert.Contains(outcome, picture);
     }
 
-    [Fact]
-    public async Task Call_WhoseHandlerThrows_IsUnavailableAndRollsNothingBack()
+    [Theory]
+    [InlineData("ReadThenWrite", "Invariant broken: the last book sells twice")]
+    [InlineData("TakeAtomically", "^No failure")]
+    public async Task RecipeForYourOwnDesign_FollowedLiterally_FailsOnlyForALostUpdate(string buy, string verdict)
     {
         var rule = chapter.Source("search-why").Split('`')
             .Single(part => part.StartsWith("sim.Never", StringComparison.Ordinal));
 
         var result = await chapter.RunAsync($$"""
+            {{LastBook}}
+            void RunShop(Simulation sim)
+            {
+                sim.AddDurableService("stock", Stock);
+                var ann = sim.AddUser("Ann", {{buy}});
+                var bob = sim.AddUser("Bob", after: 20.Milliseconds, {{buy}});
+                {{rule}};
+                sim.RunFor(10.Seconds);
+            }
+            {{chapter.Source("search")}}
+            """);
+
+        Assert.Matches(verdict, result);
+    }
+
+    [Fact]
+    public async Task Call_WhoseHandlerThrows_IsUnavailableAndRollsNothingBack()
+    {
+        var result = await chapter.RunAsync("""
             var sim = new Simulation(seed: 1);
             sim.AddDurableService("stock", db =>
             {
@@ -120,12 +172,11 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
             });
             Task call = null;
             sim.AddUser("Ann", ann => call = ann.Call("stock", "take"));
-            {{rule}};
             sim.Run();
-            $"{call.Exception.InnerException.GetType().Name} {sim.Violation}"
+            $"{call.Exception.InnerException.GetType().Name} {sim.StateOf<int>("stock")}"
             """);
 
-        Assert.Equal("UnavailableException oversold", result);
+        Assert.Equal("UnavailableException -1", result);
     }
 
     [Fact]
