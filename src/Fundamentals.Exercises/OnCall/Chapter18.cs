@@ -3,7 +3,7 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises;
 
-/// <summary>The exercises of chapter 18, on call: a rule and a repair for each of three incidents.</summary>
+/// <summary>The exercises of chapter 18, on call: a rule and a repair for three incidents, and a scenario.</summary>
 public static class Chapter18
 {
     /// <summary>Gets exercise 18.1. The answer says whether the lockers that customers were given show the harm.</summary>
@@ -42,6 +42,12 @@ public static class Chapter18
     public static Exercise<Func<(Action<Service> Billing, Action<Service, List<int>> Primary, Action<Service> Replica)>>
         RepairTopUps { get; } = TopUps.Repair();
 
+    /// <summary>
+    /// Gets exercise 18.7. The answer takes a simulation that has a <c>shop</c>, and a live list of the names on its
+    /// parcels. It adds users and rules, and runs the simulation. A search of it must fail only for the broken shops.
+    /// </summary>
+    public static Exercise<Action<Simulation, IReadOnlyList<string>>> WriteScenario { get; } = new ScenarioExercise();
+
     /// <summary>Gets the logs of the first incident, from a run of its code.</summary>
     public static string LockerLogs => Lockers.Evidence;
 
@@ -53,8 +59,10 @@ public static class Chapter18
 
     /// <summary>Gets all exercises, in order.</summary>
     public static IReadOnlyList<Exercise> All { get; } =
-        [LockerRule, RepairLockers, PhoneRule, RepairPhones, TopUpRule, RepairTopUps];
+        [LockerRule, RepairLockers, PhoneRule, RepairPhones, TopUpRule, RepairTopUps, WriteScenario];
 
     /// <summary>Gets which of them are solved, according to the progress file in the current folder.</summary>
-    public static ChapterProgress Progress => ChapterProgress.Of("Chapter 18, on call", All, ProgressFile.Here);
+    public static ChapterProgress Progress =>
+        ChapterProgress.Of("Chapter 18, on call", All, ProgressFile.Here)
+            .WithCorePath(RepairLockers, RepairPhones, RepairTopUps, WriteScenario);
 }
