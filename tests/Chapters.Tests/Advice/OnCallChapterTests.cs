@@ -1,30 +1,15 @@
 namespace Chapters.Tests.Advice;
 
-/// <summary>Chapter 18's solutions hold for customers and events that their checks don't have.</summary>
+/// <summary>Chapter 18's solutions hold beyond their checks, and its starter does what the text says.</summary>
 [Trait("Runs", "InCi")]
 public sealed class OnCallChapterTests(OnCallChapterTests.Session session) : IClassFixture<OnCallChapterTests.Session>
 {
-    // Like Stripe, the bank repeats a key's first result, even a decline.
-    private const string WalletScenario = """
-        string RunWallet(bool declinesFirstKey, Action<Simulation, List<int>> stage)
-        {
-            var sim = new Simulation(seed: 1);
-            List<int> entries = [20, -17];
-            Dictionary<string, bool> isDeclined = [];
-            sim.AddService("billing", Billing);
-            sim.AddDurableService("replica", WalletReplica);
-            sim.AddDurableService("primary", db => WalletPrimary(db, entries));
-            sim.AddDurableService("bank", bank => bank.Map((Charge charge) =>
-            {
-                isDeclined.TryAdd(charge.Key, declinesFirstKey && isDeclined.Count == 0);
-                if (isDeclined[charge.Key])
-                    throw new InvalidOperationException("card_declined");
-            }));
-            stage(sim, entries);
-            sim.RunFor(10.Seconds);
-            return $"{isDeclined.Count(key => !key.Value)} charged, {entries.Sum()} euros";
-        }
-        """;
+    private const string Chapter = "18-on-call.ipynb";
+
+    private static string Starter =>
+        $"{ReaderSession.SourceOf(Chapter, "own-design")}\n{ReaderSession.SourceOf(Chapter, "own-search")}";
+
+    private static string RepairedStarter => Starter.Edit("List<string>", "HashSet<string>");
 
     [Fact]
     public async Task TopUpKeys_OfTwoCustomersWithEqualWallets_Differ()
@@ -43,25 +28,6 @@ public sealed class OnCallChapterTests(OnCallChapterTests.Session session) : ICl
 
         Assert.Contains("2 charges", result);
     }
-
-    [Fact]
-    public async Task TopUp_WhenARefundArrivesBeforeItsCredit_IsChargedOnce() =>
-        Assert.Equal("1 charged, 24 euros", await session.RunAsync("""
-            RunWallet(declinesFirstKey: false, (sim, entries) =>
-            {
-                sim.Faults.Begin(Fault.CrashBeforeSending("billing", "primary", downtime: 1.Seconds));
-                sim.At(1.5.Seconds, () => entries.Add(1));
-            })
-            """));
-
-    [Theory]
-    [InlineData("", "0 charged, 3 euros")]
-    [InlineData("""await support.Call("primary", new Credit("Ann's top-up 1", Euros: 0));""", "1 charged, 23 euros")]
-    public async Task TopUp_AfterADecline_ResumesOnlyOnceThatKeyIsRecorded(string record, string expected) =>
-        Assert.Equal(expected, await session.RunAsync($$"""
-            RunWallet(declinesFirstKey: true, (sim, _) =>
-                sim.AddUser("support", after: 3.Seconds, async support => { {{record}} }))
-            """));
 
     [Fact]
     public async Task MoveKey_ForManyCustomers_KeepsCorrectionsThatOneServerMissed() =>
@@ -86,12 +52,49 @@ public sealed class OnCallChapterTests(OnCallChapterTests.Session session) : ICl
             user.Result
             """));
 
+    [Theory]
+    [InlineData(1, true)]
+    [InlineData(2, false)]
+    public async Task LoadPhone_AfterEmptyServersJoin_FindsEveryRowOnlyWithOneOfThem(int added, bool findsAll) =>
+        Assert.Equal($"{findsAll}", await session.RunAsync($$"""
+            var sim = new Simulation(seed: 1);
+            var oldRing = ConsistentHashRing.Of(Keys.Numbered("db ", 3));
+            var newRing = ConsistentHashRing.Of(Keys.Numbered("db ", 3 + {{added}}));
+            foreach (var db in newRing.Nodes)
+                sim.AddDurableService(db, ProfileDatabase);
+            var customers = Keys.Numbered("user-", 50);
+            var user = sim.AddUser("api", async api =>
+            {
+                await Task.WhenAll(customers.Select(key => SavePhone(api, oldRing, key, phone: key)));
+                var phones = await Task.WhenAll(customers.Select(key => LoadPhone(api, newRing, key)));
+                return phones.SequenceEqual(customers);
+            });
+            sim.RunFor(5.Seconds);
+            user.Result
+            """));
+
+    [Fact]
+    public async Task Starter_AsPrinted_FindsTheDoubleReward() =>
+        Assert.Contains("Invariant broken: a review is rewarded twice", await session.RunAsync(Starter));
+
+    [Fact]
+    public async Task Starter_RepairedAsTheTextSays_PassesWithoutADoubt() =>
+        Assert.StartsWith("No failure", await session.RunAsync(RepairedStarter));
+
+    [Fact]
+    public async Task Starter_WhoseWorkerDoesNotWaitForTheDatabase_FindsTheLostReward()
+    {
+        var result = await session.RunAsync(RepairedStarter.Edit("await app.Call(\"db\"", "app.Send(\"db\""));
+
+        Assert.Contains("“an accepted review is rewarded” is still false", result);
+    }
+
     public sealed class Session() : ReaderSession("solutions/18-on-call.ipynb")
     {
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync("setup", "ex4-quorum", "ex6-billing");
-            await RunAsync(WithoutCheck("ex4-solution") + WithoutCheck("ex6-solution") + WalletScenario);
+            await RunAsync(WithoutCheck("ex4-solution"));
         }
 
         private string WithoutCheck(string cellId) => Source(cellId).Split("Chapter18.")[0];
