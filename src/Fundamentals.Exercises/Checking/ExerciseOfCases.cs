@@ -103,7 +103,8 @@ internal sealed class Exercise<TAnswer, TCase, TResult>(string id, string title,
         var result = attempts.TrueForAll(attempt => attempt.IsRight)
             ? new CheckResult(Id, Title, CheckStatus.Solved, $"{(attempts.Count == 1 ? "Correct." : $"Passed all {attempts.Count} test cases.")} {WhenSolved}")
             : ExplainUnrepeatable(answer, attempts, thread) ?? Explain(attempts);
-        return result with { Diagram = (attempts[^1].Value as Finding)?.Draw?.Invoke() };
+        var finding = attempts[^1].Value as Finding;
+        return result with { Diagram = finding?.Draw?.Invoke(), Chart = finding?.DrawChart?.Invoke() };
     }
 
     // State left over from earlier cases can look like any other mistake, so a wrong answer repeats a case it passed.

@@ -75,6 +75,9 @@ internal record Finding(string Seen, string? Mistake = null)
     /// <summary>Gets what draws the run, if the result shows it.</summary>
     public Func<Diagram>? Draw { get; init; }
 
+    /// <summary>Gets what charts the measurements of the last case, or null.</summary>
+    public Func<Picture>? DrawChart { get; init; }
+
     /// <summary>Gets the failing input and its expected result, if the run searched for them.</summary>
     public (string Tried, string Expected)? Counterexample { get; init; }
 }
