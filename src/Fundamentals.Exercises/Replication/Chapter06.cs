@@ -31,11 +31,20 @@ public static partial class Chapter06
     /// </summary>
     public static Exercise<Action<Simulation>> BreakFailover { get; } = Exercises.BreakFailover.Make();
 
+    /// <summary>
+    /// Gets exercise 6.5. The answer returns the startups of the lock service, of both workers and of the database,
+    /// which also gets the delivery list. A worker responds to an order with true once it's on that list, or with false
+    /// to have it sent again. No order may be listed twice or disappear.
+    /// </summary>
+    public static Exercise<Func<(Action<Service>, Action<Service>, Action<Service, List<string>>)>> RepairDeliveryJob
+    { get; } = DeliveryJob.Repair();
+
     /// <summary>Gets all exercises, in order.</summary>
-    public static IReadOnlyList<Exercise> All { get; } = [FailoverQuorum, Fencing, MerkleDiff, BreakFailover];
+    public static IReadOnlyList<Exercise> All { get; } =
+        [FailoverQuorum, Fencing, MerkleDiff, BreakFailover, RepairDeliveryJob];
 
     /// <summary>Gets which of them are solved, according to the progress file in the current folder.</summary>
     public static ChapterProgress Progress =>
         ChapterProgress.Of("Chapter 06, replication", All, ProgressFile.Here)
-            .WithCorePath(FailoverQuorum, BreakFailover);
+            .WithCorePath(BreakFailover, RepairDeliveryJob);
 }

@@ -1,0 +1,103 @@
+using Fundamentals.Charts.Diagrams;
+using Fundamentals.Exercises.Repairs;
+using Fundamentals.Faults;
+using Fundamentals.Networking;
+using Fundamentals.Simulator;
+using static Fundamentals.Exercises.DeliveryDepot;
+
+namespace Fundamentals.Exercises;
+
+/// <summary>
+/// Stalls the first worker at each of its steps, until just after each of the second worker's database calls. The
+/// search rarely hits those few milliseconds, and a fence that goes up too late fails only there.
+/// </summary>
+/// <param name="build">Adds the design's nodes and rules to a run.</param>
+/// <param name="watch">Tells the check about each new simulation.</param>
+internal sealed class OverlappingHolders(Func<Shoppers, DeliveryDepot> build, Action<Simulation> watch)
+{
+    // A design that polls has any number of steps.
+    private const int MaxSteps = 8;
+
+    private static readonly TimeSpan Moment = 1.Milliseconds;
+    private static readonly TimeSpan FastLatency = 2.Milliseconds;
+
+    private static string Stalled => Workers[0];
+
+    public Measurement Measure()
+    {
+        var failure = ListStalls()
+            .SelectMany(ListOverlaps)
+            .FirstOrDefault(faults => Play(faults, watch).Simulation.Violation is not null);
+        return failure is null ? new() : Explain(failure);
+    }
+
+    private IEnumerable<Stall> ListStalls()
+    {
+        var calm = Play(FaultSchedule.Empty, watch).Simulation.Trace;
+        foreach (var delivery in calm.DeliveriesTo(Stalled).Take(MaxSteps))
+        {
+            var start = delivery.At - Moment;
+            yield return new(start, length => new(Fault.Pause(Stalled), start, length));
+        }
+
+        var requests = calm.SendsTo(DatabaseName).Where(sent => sent.Node == Stalled);
+        foreach (var (i, sent) in requests.Take(MaxSteps).Index())
+        {
+            yield return new(
+                sent.At,
+                length => new(Fault.DelayMessage(Stalled, DatabaseName, length, number: i + 1), TimeSpan.Zero));
+        }
+    }
+
+    // The longest stall shows when the second worker gets its turn, whatever the lease's length.
+    private IEnumerable<FaultSchedule> ListOverlaps(Stall stall) =>
+        Play(new(stall.Lasting(Shoppers.Outage)), watch).Simulation.Trace.DeliveriesTo(DatabaseName)
+            .Where(call => call.Message!.From != Stalled && call.At > stall.Start)
+            .Select(call => call.At + Moment - stall.Start)
+            .Where(length => length <= Shoppers.Outage)
+            .Take(MaxSteps)
+            .Select(length => new FaultSchedule(stall.Lasting(length)));
+
+    private Shoppers Play(FaultSchedule faults, Action<Simulation> observe)
+    {
+        var sim = new Simulation(seed: 1);
+        observe(sim);
+        sim.At(TimeSpan.Zero, () => faults.Install(sim));
+        var shoppers = new Shoppers(sim) { Faults = faults };
+        var depot = build(shoppers);
+
+        // On these links, several of the first worker's calls fit between two of the second's.
+        sim.Network.Connect(Stalled, DatabaseName, new LinkOptions { Latency = FastLatency });
+        sim.Network.Connect(Stalled, LockName, new LinkOptions { Latency = FastLatency });
+
+        // If Ann tried again sooner, her retry could take the second lease instead of Bob's order.
+        sim.AddUser("Ann", ann => depot.Order(ann, "lamp", firstWorker: 0, waitFor: Shoppers.Outage));
+        sim.AddUser("Bob", after: DeliveryJob.AfterFirstLease, bob => depot.Order(bob, "book", firstWorker: 1));
+        shoppers.Run(DeliveryJob.Aftermath);
+        return shoppers;
+    }
+
+    private Measurement Explain(FaultSchedule faults)
+    {
+        Simulation sim = null!;
+        var replay = new LoggedRun(watch, record =>
+        {
+            var run = Play(faults, record);
+            sim = run.Simulation;
+            return run.FindHarm();
+        });
+        var verdict = $"Invariant broken: {sim.Violation}.";
+        var stall = faults.Faults[0];
+        var tried = stall.For is { } length
+            ? $"{stall.Fault} at {Words.Time(stall.At)}, for {Words.Time(length)}"
+            : $"{stall.Fault}";
+        return new()
+        {
+            Shortfall = new(verdict, tried, DeliveryJob.Promise, sim.Outcome),
+            Diagram = FailureStory.Draw(sim.Trace, verdict, faults, replay.Harm, followsVerdict: true),
+            Replay = replay,
+        };
+    }
+
+    private sealed record Stall(TimeSpan Start, Func<TimeSpan, ScheduledFault> Lasting);
+}
