@@ -38,11 +38,21 @@ public static partial class Chapter10
     public static Exercise<Func<ShardView, long, RoutingDecision>> ShardRouting { get; } =
         HandOverRule.Make<RoutingDecision>(decision => decision, nameof(ShardedOptions.RoutingPolicy));
 
+    /// <summary>
+    /// Gets exercise 10.6. The answer returns two functions. <c>GetPartitionKey(tenant, day, customer, orderId)</c>
+    /// gives an order's key, and <c>ListKeysToQuery(tenant, day)</c> gives 1 to 200 keys that hold all of a tenant's
+    /// orders of a day. The busiest of eight nodes may take 30% of a day's orders, and the average query may ask 1.5
+    /// nodes.
+    /// </summary>
+    public static Exercise<Func<(Func<int, int, int, int, string>, Func<int, int, IEnumerable<string>>)>> OneHugeTenant
+    { get; } = HugeTenant.Make();
+
     /// <summary>Gets all exercises, in order.</summary>
-    public static IReadOnlyList<Exercise> All { get; } = [OwnerOnTheRing, HowMuchMoves, ReplicasOnDistinctNodes, Rendezvous, ShardRouting];
+    public static IReadOnlyList<Exercise> All { get; } =
+        [OwnerOnTheRing, HowMuchMoves, ReplicasOnDistinctNodes, Rendezvous, ShardRouting, OneHugeTenant];
 
     /// <summary>Gets which of them are solved, according to the progress file in the current folder.</summary>
     public static ChapterProgress Progress =>
         ChapterProgress.Of("Chapter 10, partitioning", All, ProgressFile.Here)
-            .WithCorePath(HowMuchMoves, ReplicasOnDistinctNodes);
+            .WithCorePath(HowMuchMoves, OneHugeTenant);
 }
