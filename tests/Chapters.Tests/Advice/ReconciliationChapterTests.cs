@@ -134,6 +134,19 @@ public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapte
     }
 
     [Fact]
+    public async Task Views_WithTheRestartThatThePromptAdds_AreLost()
+    {
+        const string restart = """sim.At(2.Seconds, () => sim.Faults.Restart("tokyo", loseMemory: true));""";
+        var faults = chapter.Source("view-faults").Edit("}", $"{restart} }}");
+        var cells = string.Join('\n', faults, chapter.Source("cluster"), chapter.Source("views-chart"))
+            .Edit("ScheduleFaults", "ScheduleRestart")
+            .Edit("RunViews", "RunRestartedViews");
+
+        Assert.Contains(restart, chapter.Source("views-why"));
+        Assert.Contains("No replica remembers", await chapter.RunAsync(cells));
+    }
+
+    [Fact]
     public async Task Counter_WhoseReplicaLosesItsMemory_DoesNotBlameTheMerge()
     {
         var text = await chapter.RunAsync("""
@@ -197,8 +210,9 @@ public sealed class ReconciliationChapterTests(ReconciliationChapterTests.Chapte
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "system", "cart-edit", "fork", "counters", "draw-counters", "gossip", "count-views", "cluster",
-                "orset", "last-seat", "sale", "escrow", "pn-counter", "explore-forwarding", "explore-crdt");
+                "setup", "system", "cart-edit", "fork", "counters", "draw-counters", "gossip", "count-views",
+                "view-faults", "cluster", "orset", "last-seat", "sale", "escrow", "pn-counter", "explore-forwarding",
+                "explore-crdt");
             await RunAsync($"{UnstagedFaults.Cell}\n{TypesUnderFaults}");
         }
     }
