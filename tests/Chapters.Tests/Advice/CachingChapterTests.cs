@@ -23,19 +23,19 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
             }
         }
 
-        // SharedCounterServer with HybridCache. This counter is never lost, unlike the one in RedisVersionTests.
+        // SharedVersionServer with HybridCache.
         void SharedHybridServer(Service app)
         {
             var cache = app.CreateHybridCache();
             app.Map(async (GetPrice query) =>
             {
-                var key = $"dune:v{await app.Call<int>("Redis", "GET")}";
+                var key = $"dune:{await app.Call<string>("Redis", "get version")}";
                 return await cache.GetOrCreateAsync(key, async _ => await app.Call<Price>("Database", query));
             });
             app.Map(async (SetPrice change) =>
             {
                 await app.Call("Database", change);
-                await app.Call("Redis", "INCR");
+                await app.Call("Redis", "new version");
             });
         }
 
@@ -45,7 +45,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
             var sim = new Simulation(faults.Seed, new() { Link = link });
             sim.AddNode("Database", database);
             sim.AddNode("Cache", cache ?? new Server(TimeSpan.Zero));
-            sim.AddDurableService("Redis", Redis);
+            sim.AddService("Redis", Redis);
             faults.Inject(sim, ["Database", "Cache", "Redis"]);
             return sim;
         }
@@ -146,11 +146,28 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         Assert.Equal(isStale, await chapter.RunAsync($"FindStaleRuns({server}, servers: 1)") != "");
 
     [Theory]
-    [InlineData("SharedCounterServer", false)]
+    [InlineData("SharedVersionServer", false)]
     [InlineData("SharedHybridServer", false)]
     [InlineData("VersionedServer", true)]
-    public async Task Read_OnAnyOfThreeServers_IsStaleOnlyWithoutASharedCounter(string server, bool isStale) =>
+    public async Task Read_OnAnyOfThreeServers_IsStaleOnlyWithoutASharedVersion(string server, bool isStale) =>
         Assert.Equal(isStale, await chapter.RunAsync($"FindStaleRuns({server}, servers: 3)") != "");
+
+    [Theory]
+    [InlineData("VersionedServer")]
+    [InlineData("SharedVersionServer")]
+    [InlineData("""app => LibraryServer(app, "HybridCache", versionsKeys: true)""")]
+    public async Task VersionedKey_WhenACommitsResponseIsLate_StillChanges(string server) =>
+        Assert.Equal("False, sees 25 EUR", await chapter.RunAsync($$"""
+            var slow = CreateShop();
+            slow.AddService("Redis", Redis);
+            slow.AddService("Server", {{server}});
+            slow.AddUser("Bob", bob => OpenPage(bob));
+            slow.At(1.Seconds, () => slow.Faults.Begin(Fault.DelayMessage("Database", "Server", 1100.Milliseconds)));
+            var writer = slow.AddUser("Maya", after: 2.Seconds, maya => ChangePrice(maya, euros: 25));
+            var reader = slow.AddUser("Ann", after: 4.Minutes, ann => OpenPage(ann));
+            slow.Run();
+            $"{writer.IsServed}, {reader.Result}"
+            """));
 
     [Fact]
     public async Task Race_AtAnyTiming_IsStaleOnlyIfMayaFinishesBetweenTheReadAndTheFill() =>
@@ -165,21 +182,20 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     [InlineData("67", true)]
     [InlineData("72", true)]
     [InlineData("77", false)]
-    public async Task SharedCounter_WithMayaCutOff_IsStaleOnlyBetweenHerTwoWrites(string cutOff, bool isStale)
+    public async Task SharedVersion_WithMayaCutOff_IsStaleOnlyBetweenHerTwoWrites(string cutOff, bool isStale)
     {
         await chapter.RunCellsAsync("shared-counter-run");
 
         var shown = await chapter.MoveAsync(("Cut Maya off at (ms)", cutOff));
 
         Assert.Equal(isStale, shown.IsGoalMet);
-        Assert.True(!isStale || shown.Text.Contains("no increment", StringComparison.Ordinal), shown.Text);
+        Assert.True(!isStale || shown.Text.Contains("no new version", StringComparison.Ordinal), shown.Text);
     }
 
-    // The second case is why the takeaways ask for a random version. RedisVersionTests runs that on a real Redis.
     [Theory]
     [InlineData("Crash(\"Redis\")", "Outcome: no page")]
-    [InlineData("Restart(\"Redis\", loseMemory: true)", "Outcome: stale")]
-    public async Task SharedCounter_WhenRedisFails_IsNotShownAsSafe(string fault, string outcome) =>
+    [InlineData("Restart(\"Redis\", loseMemory: true)", "Outcome: not stale")]
+    public async Task SharedVersion_WhenRedisFails_ServesNoStalePrice(string fault, string outcome) =>
         Assert.Contains(outcome, await chapter.RunAsync(chapter.Source("shared-counter-run").Edit(
             "sim.Run();", $"sim.At(1.Minutes, () => sim.Faults.{fault}); sim.Run();")));
 
@@ -447,6 +463,8 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         const string loads =
             """Dictionary<string, Task<BookPrice>?> loads = new() { ["dune"] = null, ["emma"] = null };""";
         var server = ForAnyBook(chapter.Source("coalescing"))
+            .Edit("new GetBook()", "query")
+            .Edit("\"dune\"", "query.Book")
             .Edit("load = null;", $"load = null; {loads}")
             .Edit("load is", $"{task} is")
             .Edit("load.", $"{task}.")
@@ -459,7 +477,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     [Fact]
     public async Task VersionedServer_WithTwoBooks_ShowsBothCurrentPrices() =>
         Assert.Equal("dune 25, emma 20", await chapter.RunAsync($"""
-            {ForAnyBook(chapter.Source("versioned-key"))}
+            {ForAnyVersionedBook(chapter.Source("versioned-key"))}
             ReadTwoBooks(VersionedBookServer, mayaCalls: "Server A")
             """));
 
@@ -471,7 +489,11 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     {
         const string load = """app.Call<BookPrice>("Database", query)""";
         var solution = ReaderSession.SourceOf("solutions/15-caches.ipynb", "ex5-solution").Split("Chapter15.")[0];
-        var server = ForAnyBook(solution).Edit(load, sharing).Edit("LOAD", load);
+        var server = ForAnyVersionedBook(solution.Edit("PriceRow", "Price"))
+            .Edit("\"get version\"", "new GetVersion(query.Book)")
+            .Edit("\"new version\"", "new NewVersion(change.Book)")
+            .Edit(load, sharing)
+            .Edit("LOAD", load);
 
         Assert.Equal(expected, await chapter.RunAsync($"{server}\nReadTwoBooks(PriceBookServer, \"Server B\")"));
     }
@@ -479,16 +501,13 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     // Makes the edits that a reader would, so that a server's messages and keys name the book.
     private static string ForAnyBook(string server) => server
         .Edit("Server(Service", "BookServer(Service")
-        .Edit("new GetPrice()", "query")
         .Edit("GetPrice", "GetBook")
-        .Edit("SetPrice", "SetBook")
-        .Edit("PriceRow", "Price")
         .Edit("<Price>", "<BookPrice>")
-        .Edit("out Price?", "out BookPrice?")
-        .Edit("\"dune\"", "query.Book")
-        .Edit("dune:", "{query.Book}:")
-        .Edit("\"get version\"", "new GetVersion(query.Book)")
-        .Edit("\"new version\"", "new NewVersion(change.Book)");
+        .Edit("out Price?", "out BookPrice?");
+
+    private static string ForAnyVersionedBook(string server) => ForAnyBook(server)
+        .Edit("SetPrice", "SetBook")
+        .Edit("dune:", "{query.Book}:");
 
     private static ServiceProvider CreateServer(IDistributedCache shared) =>
         new ServiceCollection().AddSingleton(shared).AddHybridCache().Services.BuildServiceProvider();

@@ -21,14 +21,19 @@ public sealed class ProductCatalog(IDbContextFactory<ShopDb> databases, HybridCa
     public async Task<bool> SetPriceAsync(int id, int priceCents)
     {
         await using var db = await databases.CreateDbContextAsync();
-        var rows = await db.Products
-            .Where(p => p.Id == id)
-            .ExecuteUpdateAsync(set => set.SetProperty(p => p.PriceCents, priceCents));
-
-        // Change the key after the commit. A load that began earlier fills the old key,
-        // which no new request reads.
-        _versions.AddOrUpdate(id, 1, (_, version) => version + 1);
-        return rows > 0;
+        try
+        {
+            var rows = await db.Products
+                .Where(p => p.Id == id)
+                .ExecuteUpdateAsync(set => set.SetProperty(p => p.PriceCents, priceCents));
+            return rows > 0;
+        }
+        finally
+        {
+            // Change the key after the commit, which may have happened even if the call failed.
+            // A load that began earlier fills the old key, which no new request reads.
+            _versions.AddOrUpdate(id, 1, (_, version) => version + 1);
+        }
     }
 
     private string KeyOf(int id) => $"product:{id}:v{_versions.GetValueOrDefault(id)}";
