@@ -155,6 +155,44 @@ public sealed class RepairedShopTests
     });
 
     [Fact]
+    public Task SoldOutOrder_RepeatedAfterACopyComesBack_IsStillRefused() => Scenario.Run(world =>
+    {
+        var ann = world.Customer("Ann");
+        var purchase = ann.NewPurchase();
+        world.SetStock(0);
+        Assert.Equal(409, ann.Buy(purchase).Status);
+        world.SetStock(1);
+
+        Assert.Equal(409, ann.Buy(purchase).Status);
+
+        world.RequireBooksBalance(Ledgers.All);
+        Assert.Empty(world.Network.Outside.Charges);
+        Assert.Empty(ann.Get("/customers/Ann/orders").Body!.AsArray());
+    });
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public Task PriceChange_ThatCommitsAndThenTimesOut_StillChangesTheKey()
+    {
+        const string update = "p.PriceCents, priceCents));";
+        var build = Variant.Repaired
+            .Edit("ProductCatalog.cs", update, $"{update} throw new TimeoutException();")
+            .Build("Sqlite");
+
+        return Verdict.RunAsync(build, world =>
+        {
+            var ann = world.Customer("Ann");
+            var maya = world.Customer("Maya");
+            ann.Get("/products/1");
+
+            var change = maya.Await(maya.Start(HttpMethod.Put, "/admin/products/1/price", new { PriceCents = 1500 }));
+
+            Assert.Equal(500, change.Status);
+            Assert.Equal(1500, (int?)ann.Get("/products/1").Body?["priceCents"]);
+        });
+    }
+
+    [Fact]
     public Task Name_WithACurlyApostrophe_CanOrder() => Scenario.Run(world =>
     {
         var customer = world.Customer("O’Neil");

@@ -114,7 +114,16 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
         }
         """";
 
-    private const string ShopOrder = "int BookId) { public int ProductId => BookId; public int Quantity => 1; }";
+    private const string ShopOrder = """
+        int BookId)
+        {
+            public int ProductId => BookId;
+            public int Quantity => 1;
+            public OrderStatus Status { get; set; }
+        }
+
+        enum OrderStatus { Pending, SoldOut }
+        """;
 
     private static string RetryLoop => ReaderSession.ListingOf("16-transactions.ipynb", "occ-text");
 
@@ -316,7 +325,11 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
         {
             public async Task<bool> Place(Order order)
             {
-                try { return await TryReserveAsync(order); }
+                try
+                {
+                    await ReserveAsync(order);
+                    return order.Status != OrderStatus.SoldOut;
+                }
                 catch (DbUpdateException error) when (error.InnerException is PostgresException { TableName: "Orders" })
                 {
                     return true;

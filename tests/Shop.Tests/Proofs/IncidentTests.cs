@@ -156,18 +156,20 @@ public sealed class IncidentTests
         BrokenBuilds.TryGetValue(database, out var build) ? build : BrokenBuilds[database] = Broken.Build(database);
 
     private static Variant WithReadModifyWrite() => Repaired.Edit(
-        "Checkout.cs", "// One statement checks", "return rows > 0;",
-        $"db.Orders.Add(order); await db.SaveChangesAsync(); {WrongFixes.ReadModifyWrite} return isReserved;");
+        "Checkout.cs", "// One statement checks", "return true;", $"""
+        db.Orders.Add(order); await db.SaveChangesAsync(); {WrongFixes.ReadModifyWrite}
+        if (!isReserved) order.Status = OrderStatus.SoldOut;
+        return isReserved;
+        """);
 
     private static Variant WithBug(int ticket) => ticket switch
     {
         1 => Repaired.Edit("PaymentClient.cs", """request.Headers.Add("Idempotency-Key", order.Id.ToString());""", ""),
         2 => Repaired.Edit("PaymentClient.cs", "HttpStatusCode.PaymentRequired =>", ">= HttpStatusCode.PaymentRequired =>"),
-        3 => Repaired.Edit("Checkout.cs", "// One statement checks", "return rows > 0;", $"""
-            {WrongFixes.ReadModifyWrite} if (!isReserved) return false;
-            db.Orders.Add(order); await db.SaveChangesAsync(); return true;
+        3 => Repaired.Edit("Checkout.cs", "// One statement checks", "- order.Quantity));", $"""
+            {WrongFixes.ReadModifyWrite} var rows = isReserved ? 1 : 0;
             """),
-        4 => Repaired.Edit("Checkout.cs", "if (!await TryReserveAsync", "await payments.ChargeAsync(order); if (!await TryReserveAsync"),
+        4 => Repaired.Edit("Checkout.cs", "await ReserveAsync", "await payments.ChargeAsync(order); await ReserveAsync"),
         5 => Repaired
             .Edit("Checkout.cs", "PaymentClient payments)", "PaymentClient payments, MessageQueue queue)")
             .Edit("Checkout.cs", "db.Outbox.Add(OutboxMessage.For(OrderPaid.From(order)));", "{ }")

@@ -18,8 +18,9 @@ public sealed class Checkout(
         try
         {
             // Record the order before charging, so that a crash can't leave a charge without one.
-            if (!await TryReserveAsync(order))
-                return SoldOut(order);
+            await ReserveAsync(order);
+            if (order.Status == OrderStatus.SoldOut)
+                return order;
             await PayAsync(order);
         }
         catch (DbUpdateException error) when (error.IsDuplicateKey<Order>(db))
@@ -51,28 +52,23 @@ public sealed class Checkout(
             logger.LogError("The charge for order {OrderId} was refused or is overdue", order.Id);
     }
 
-    private static Order SoldOut(Order order)
-    {
-        order.Status = OrderStatus.SoldOut;
-        return order;
-    }
-
-    private Task<bool> TryReserveAsync(Order order) => TryCommitAsync(async () =>
+    private async Task ReserveAsync(Order order) => await TryCommitAsync(async () =>
     {
         // One statement checks and decrements, so no other checkout can get in between.
         var rows = await db.Products
             .Where(p => p.Id == order.ProductId && p.Stock >= order.Quantity)
             .ExecuteUpdateAsync(s => s.SetProperty(p => p.Stock, p => p.Stock - order.Quantity));
 
-        // Insert even if no copy is left, because the primary key is what detects a repeat.
+        // Save a refusal too, or a late repeat could buy a copy that has come back.
+        order.Status = rows > 0 ? OrderStatus.Pending : OrderStatus.SoldOut;
         db.Orders.Add(order);
         await db.SaveChangesAsync();
-        return rows > 0;
+        return true;
     });
 
     private Task<bool> TrySettleAsync(Order order, OrderStatus status) => TryCommitAsync(async () =>
     {
-        // Lock the product before the order, as TryReserveAsync does, or the two can deadlock.
+        // Lock the product before the order, as ReserveAsync does, or the two can deadlock.
         if (status != OrderStatus.Paid)
             await ReleaseStockAsync(order);
 

@@ -15,7 +15,7 @@ public sealed class OrderHistory(ReplicaDb replica, ShopDb primary)
     }
 
     private static Task<List<Order>> ListAsync(ShopSchema db, string customer) => db.Orders
-        .Where(o => o.Customer == customer)
+        .Where(o => o.Customer == customer && o.Status != OrderStatus.SoldOut)
         .OrderByDescending(o => o.PlacedAt)
         .AsNoTracking()
         .ToListAsync();
