@@ -31,7 +31,7 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
         })
         """));
 
-    // The job looks every second and doesn't ask how old a pending order is, so it can meet a healthy checkout.
+    // The job looks every second, so it can meet a healthy checkout.
     [Theory]
     [InlineData("RecoveringShop", "Provider")]
     [InlineData("CancelingShop", "TwoStepProvider")]
@@ -46,6 +46,31 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
                 return $"{books.Order} {books.Charges}";
             }).Distinct())
             """));
+
+    [Theory]
+    [InlineData("2.Seconds", "Paid, told Paid")]
+    [InlineData("0.Seconds", "Canceled, told Canceled; Paid, told Paid")]
+    public async Task CancelingShop_WithASlowCharge_NeedsTheMinimumAgeAndTellsAnnTheTruth(string age, string endings) =>
+        Assert.Equal(endings, await chapter.RunAsync($$"""
+            {{Edit("search-fixed", "2.Seconds", age).Split("Console.")[0]}}
+            string.Join("; ", Enumerable.Range(0, 20).Select(step =>
+            {
+                var run = new Simulation(seed: 1, latency: 50.Milliseconds, timeout: 3.Seconds);
+                run.Network.Install(message => message.Body switch
+                {
+                    "buy" => DeliveryDecision.Delay((50 * step).Milliseconds),
+                    Charge => DeliveryDecision.Delay(300.Milliseconds),
+                    _ => null,
+                });
+                var books = RunOrder(run, CancelingShop, TwoStepProvider);
+                return $"{books.Order}, told {run.Clients.Single(client => client.Name == "Ann").Result}";
+            }).Distinct().Order())
+            """));
+
+    [Fact]
+    public async Task Shop_ThatCancelsEveryOrder_FailsTheSearch() => Assert.Contains(
+        "without a fault, the order is paid",
+        await SearchAsync("", """shop => shop.Map("buy", () => shop.Call("Ledger", OrderState.Canceled))"""));
 
     [Fact]
     public async Task Checkout_RepeatedAfterItsKeyHasExpired_FailsAsTheTextWarns()
@@ -137,9 +162,12 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
         string afterRefusal, string failure)
     {
         var solution = ReaderSession.SourceOf("solutions/17-design.ipynb", "ex5-solution");
+        var withoutRequiringASale = Edit("scenario", "sim.Faults.Schedule.Faults.Count > 0", "true")
+            .Edit("RunOrder", "RunSoldOutOrder");
 
         var found = await chapter.RunAsync($$"""
             {{solution.Split("Chapter17.")[0]}}
+            {{withoutRequiringASale}}
             void Stock(Service db)
             {
                 var isOnShelf = false;
@@ -160,7 +188,7 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
                 sim.AddUser("Bob", after: 500.Milliseconds, bob => bob.Call("Stock", "return"));
                 sim.Never("Ann pays without a copy", () =>
                     sim.StateOf<string>("Stock") is "released" && sim.StateOf<string>("Provider") is "charges: 1");
-                RunOrder(sim, ShopWithStock);
+                RunSoldOutOrder(sim, ShopWithStock);
             }).Failure ?? "none"
             """);
 
