@@ -10,7 +10,8 @@ namespace Chapters.Tests;
 /// <remarks>
 /// The check doesn't know what a number means, so it accepts a wrong one that happens to appear elsewhere, and it
 /// misses most wrong numbers (<see cref="ProseNumbersTests"/> measures how many). It skips numbers in words, inline
-/// code, links and headings, the opening story and the questions. <see cref="Experiment"/> is the exact check.
+/// code, links and headings, and the questions. <see cref="Experiment"/> is the exact check, and
+/// <see cref="OpeningStory"/> has the rule for the first cell.
 /// </remarks>
 internal static partial class ProseNumbers
 {
@@ -22,7 +23,8 @@ internal static partial class ProseNumbers
         where !stated.Shown.Any(stated.Number.Matches)
         select $"{Path.GetFileName(notebook.Path)}, cell '{stated.Cell.Id}': no cell up to the end of this section "
             + $"shows {stated.Number}. Correct the number. If it's a point on a chart, quote it in the evidence of "
-            + "that cell's key_result. If it's calculated or from another source, put it in backticks.";
+            + "that cell's key_result. If it's calculated or from another source, put it in backticks. If an "
+            + $"opening story invents it, add it to {nameof(OpeningStory)}.{nameof(OpeningStory.InventedDetails)}.";
 
     /// <summary>Lists the numbers that are checked, each with the numbers that could support it.</summary>
     public static IEnumerable<(Cell Cell, Quantity Number, IReadOnlyList<Quantity> Shown)> Stated(
@@ -35,8 +37,11 @@ internal static partial class ProseNumbers
             shown = [.. shown.Concat(added).DistinctBy(number => (number.Digits, number.Unit))];
             foreach (var (cell, start, text) in section.Where(part => IsChecked(part.Cell)))
             {
-                foreach (var number in In(text))
-                    yield return (cell, number with { Index = start + number.Index }, shown);
+                var isOpening = cell.Id == OpeningStory.CellId;
+                var numbers = In(isOpening ? OpeningStory.ClaimsIn(text) : text);
+                Quantity[] support = isOpening ? [.. shown, .. OpeningStory.ResultsOf(notebook)] : shown;
+                foreach (var number in numbers)
+                    yield return (cell, number with { Index = start + number.Index }, support);
             }
         }
     }
@@ -47,9 +52,9 @@ internal static partial class ProseNumbers
 
     private static string Blank(Match match) => new(' ', match.Length);
 
-    // The opening story and the questions describe situations of their own.
+    // The questions describe situations of their own.
     private static bool IsChecked(Cell cell) => cell.Kind == CellKind.Markdown
-        && cell.Id != "title" && !cell.Source.StartsWith("**Question ", StringComparison.Ordinal);
+        && !cell.Source.StartsWith("**Question ", StringComparison.Ordinal);
 
     // A chart's points have no labels, so they count only where the author has quoted them.
     private static IEnumerable<string> EvidenceIn(Cell cell, string text) => cell.Kind == CellKind.Code
@@ -88,7 +93,7 @@ internal static partial class ProseNumbers
     // Headings, list markers, cross-references, years, names such as S3 and sizes in bits aren't results.
     [GeneratedRegex(
         @"^#+ .*$|^[0-9]+\. |\b(chapters?|sections?|labs?|theorem|figure|table|exercise|story|stories|hint|pages?|RFC"
-            + @"|Route|seed) [0-9.]+(( to | and |, )[0-9.]+)*|\b(19|20)[0-9]{2}\b|\b[A-Z]+[0-9]+\b"
+            + @"|Route|seed) [0-9.]+(( to | and |, )[0-9.]+)*|\b(19|20)[0-9]{2}s?\b|\b[A-Z]+[0-9]+\b"
             + @"|\b[0-9]+(-bit|\sbits)",
         RegexOptions.Multiline | RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture, TimeoutMs)]
     private static partial Regex Reference();

@@ -55,6 +55,30 @@ public sealed class ProseNumbersTests(ITestOutputHelper output)
     public void Unfounded_ALaterSection_IsNoEvidence() => Assert.Equal(
         ["21", "21", "22"], Accepted(Run("21"), Prose("21 22\n### Next\n21 22"), Run("22")));
 
+    [Theory]
+    [InlineData("An order takes about 200 ms.", true)]
+    [InlineData("208 customers get an error.", true)]
+    [InlineData("The chapter takes about 36 minutes, plus 20 for the exercises.", true)]
+    [InlineData("Ann buys a 900 euro laptop.", true)]
+    [InlineData("Ann buys a 36 euro laptop.", false)]
+    [InlineData("An order takes about 36 ms.", false)]
+    public void Unfounded_AnOpeningStory_NeedsItsPictureOrAKeyResult(string story, bool isAccepted)
+    {
+        var opening = Prose(story);
+        opening["id"] = OpeningStory.CellId;
+        var experiment = Run("208 errors in 36 ms", """{ "key_result": { "evidence": ["208 errors"] } }""");
+
+        var notebook = Notebook(opening, Run("typically 200 ms"), Prose("## Next"), experiment);
+
+        Assert.Equal(isAccepted, !ProseNumbers.Unfounded(notebook).Any());
+    }
+
+    [Fact]
+    public void InventedDetails_AreEachInOneOpeningStory() => Assert.All(
+        OpeningStory.InventedDetails,
+        detail => Assert.Single(
+            CommittedNotebook.Chapters, chapter => chapter.Cells[0].Source.Contains(detail, StringComparison.Ordinal)));
+
     [Fact]
     public void Unfounded_ACalculation_SupportsOnlyItsResult() =>
         Assert.Equal(["28"], Accepted(Prose("`8 × 7 / 2 = 28` pairs and `limit = 30`: 7, 28 or 30")));
