@@ -165,8 +165,8 @@ public sealed class RepairedShopTests
 
         Assert.Equal(409, ann.Buy(purchase).Status);
 
-        world.RequireBooksBalance(Ledgers.All);
         Assert.Empty(world.Network.Outside.Charges);
+        world.RequireBooksBalance(Ledgers.All);
         Assert.Empty(ann.Get("/customers/Ann/orders").Body!.AsArray());
     });
 

@@ -48,8 +48,8 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
             """));
 
     [Theory]
-    [InlineData("2.Seconds", "Paid, told Paid")]
-    [InlineData("0.Seconds", "Canceled, told Canceled; Paid, told Paid")]
+    [InlineData("2.Seconds", "Paid, hears Paid")]
+    [InlineData("0.Seconds", "Canceled, hears Canceled; Paid, hears Paid")]
     public async Task CancelingShop_WithASlowCharge_NeedsTheMinimumAgeAndTellsAnnTheTruth(string age, string endings) =>
         Assert.Equal(endings, await chapter.RunAsync($$"""
             {{Edit("search-fixed", "2.Seconds", age).Split("Console.")[0]}}
@@ -63,7 +63,7 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
                     _ => null,
                 });
                 var books = RunOrder(run, CancelingShop, TwoStepProvider);
-                return $"{books.Order}, told {run.Clients.Single(client => client.Name == "Ann").Result}";
+                return $"{books.Order}, {run.Clients.Single(client => client.Name == "Ann").Result}";
             }).Distinct().Order())
             """));
 
