@@ -67,7 +67,10 @@ public sealed class Lab : IAsyncDisposable
         if (IPGlobalProperties.GetIPGlobalProperties().GetActiveTcpListeners().Any(listener => listener.Port == port))
             throw new LabException($"Port {port} is already in use, so {name} cannot start. Stop the program that is using it, or choose another port.");
         var folder = FolderOf(name);
-        var server = new LabServer(name, file, [.. arguments(folder)], folder, port);
+        var server = new LabServer(name, file, [.. arguments(folder)], folder, port)
+        {
+            HasFixedEnvironment = program.IsBuiltIn,
+        };
         _servers.Add(server);
         Network.AddServer(name);
         await server.StartAsync();

@@ -23,6 +23,8 @@ public sealed class LabServer : IAsyncDisposable
         kill $watcher
         """;
 
+    private const int LogLinesAtEachEnd = 3;
+
     private static readonly TimeSpan StartTimeout = TimeSpan.FromSeconds(30);
 
     private readonly string _program;
@@ -44,6 +46,8 @@ public sealed class LabServer : IAsyncDisposable
 
     /// <summary>Gets a value indicating whether its process runs.</summary>
     public bool IsRunning => _watchers.Count > 0 && !_watchers[^1].HasExited;
+
+    internal bool HasFixedEnvironment { get; init; }
 
     /// <summary>Ends its process at once, as a power cut would. Its files stay.</summary>
     public async Task CrashAsync()
@@ -90,7 +94,10 @@ public sealed class LabServer : IAsyncDisposable
             UseShellExecute = false,
             WorkingDirectory = Folder,
         };
+        if (HasFixedEnvironment)
+            FixedEnvironment.ApplyTo(start);
         LoopbackHttp.ExemptFromProxy(start.Environment);
+        var earlierLogLines = ReadLog().Count();
         var watcher = Process.Start(start)!;
         _watchers.Add(watcher);
         _process = int.Parse((await watcher.StandardOutput.ReadLineAsync())!, CultureInfo.InvariantCulture);
@@ -98,11 +105,14 @@ public sealed class LabServer : IAsyncDisposable
         while (!await AcceptsAsync())
         {
             if (watcher.HasExited)
-                throw new LabException($"{Name} exited during startup. Last log lines: {LastWords()}");
+                throw Failure("exited during startup");
             if (Stopwatch.GetElapsedTime(since) > StartTimeout)
-                throw new LabException($"{Name} did not start listening on port {Port} within {StartTimeout.TotalSeconds} s. Last log lines: {LastWords()}");
+                throw Failure($"did not start listening on port {Port} within {StartTimeout.TotalSeconds} s");
             await Task.Delay(20);
         }
+
+        LabException Failure(string problem) =>
+            new($"{Name} {problem}. Its log: {Shorten([.. ReadLog().Skip(earlierLogLines)])}");
     }
 
     private async Task<bool> AcceptsAsync()
@@ -119,10 +129,18 @@ public sealed class LabServer : IAsyncDisposable
         }
     }
 
-    private string LastWords()
+    private IEnumerable<string> ReadLog()
     {
-        var log = new FileInfo(Path.Combine(Folder, "log"));
-        return log is { Exists: true, Length: > 0 } ? string.Join(Environment.NewLine, File.ReadLines(log.FullName).TakeLast(3)) : "(none)";
+        var log = Path.Combine(Folder, "log");
+        return File.Exists(log) ? File.ReadLines(log) : [];
+    }
+
+    // The reason is usually last, but it's first when a help text or a stack trace follows it.
+    private static string Shorten(string[] lines)
+    {
+        if (lines.Length > 2 * LogLinesAtEachEnd)
+            lines = [.. lines[..LogLinesAtEachEnd], "...", .. lines[^LogLinesAtEachEnd..]];
+        return lines.Length == 0 ? "(empty)" : string.Join(Environment.NewLine, lines);
     }
 
     private async Task SignalAsync(string signal)

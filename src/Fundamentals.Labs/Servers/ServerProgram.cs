@@ -18,20 +18,29 @@ public sealed record ServerProgram(string Name, string Apt, string Brew)
     /// <summary>Gets folders where it is looked for first.</summary>
     public IReadOnlyList<string> Folders { get; init; } = [];
 
-    /// <summary>Gets a value indicating whether it is on this machine.</summary>
+    /// <summary>Gets a value indicating whether it runs in the <see cref="FixedEnvironment"/>.</summary>
+    /// <remarks>A user's own program inherits every variable, because that may be how it's configured.</remarks>
+    internal bool IsBuiltIn { get; init; }
+
+    /// <summary>Gets the oldest version that counts as installed, or null if any does.</summary>
+    internal Version? MinimumVersion { get; init; }
+
+    /// <summary>Gets a value indicating whether it is on this machine, in a version that the labs can use.</summary>
     public bool IsInstalled => !IsBeingInstalled && Search() is not null;
 
     /// <summary>Gets a value indicating whether the dev container is still installing it.</summary>
     internal bool IsBeingInstalled => Apt?.Split(' ').Any(PendingPackages.Contains) == true;
 
     /// <summary>Finds its file.</summary>
-    /// <exception cref="LabException">It is not on this machine; the message says how to get it.</exception>
+    /// <exception cref="LabException">It is missing or too old. The message says how to get it.</exception>
     public string Find()
     {
         if (OperatingSystem.IsWindows())
             throw new LabException($"{Name} is only supported on Linux and macOS in these labs. On Windows, open this notebook in WSL, a dev container or a codespace.");
         ThrowIfBeingInstalled();
-        return Search() ?? throw Absent(Name);
+        if (Search() is { } file)
+            return file;
+        throw FindAllVersions().FirstOrDefault() is { } oldFile ? TooOld(oldFile) : Absent(Name);
     }
 
     /// <summary>Call this before looking for the program, because its file appears before it's ready to run.</summary>
@@ -46,11 +55,21 @@ public sealed record ServerProgram(string Name, string Apt, string Brew)
     internal LabException Absent(string what) => new(
         $"{what} is not installed. Install it with {(OperatingSystem.IsMacOS() ? $"`brew install {Brew}`" : $"`sudo apt-get install {Apt}` (Debian, Ubuntu)")}, then run this cell again.");
 
-    private string? Search() => Of(AbsentVariable, ',').Contains(Name) ? null : Folders
+    private LabException TooOld(string file) => new(
+        $"{file} is too old. Put {Name} {MinimumVersion} or later on the PATH, then run this cell again.");
+
+    private string? Search() => FindAllVersions().FirstOrDefault(file => !IsTooOld(file));
+
+    // A program that reports no version is started anyway, so that its log can say what is wrong with it.
+    private bool IsTooOld(string file) =>
+        MinimumVersion is not null && ProgramVersion.Of(file) is { } version && version < MinimumVersion;
+
+    private IEnumerable<string> FindAllVersions() => Of(AbsentVariable, ',').Contains(Name) ? [] : Folders
         .Concat(Of("PATH", Path.PathSeparator))
         .Concat(Others)
         .Concat(ByVersion.Where(Directory.Exists).SelectMany(Directory.EnumerateDirectories).OrderDescending(StringComparer.Ordinal).Select(version => Path.Combine(version, "bin")))
-        .Select(folder => Path.Combine(folder, Name)).FirstOrDefault(File.Exists);
+        .Select(folder => Path.Combine(folder, Name))
+        .Where(File.Exists);
 
     private static string[] Of(string variable, char separator) => (Environment.GetEnvironmentVariable(variable) ?? "").Split(separator, StringSplitOptions.RemoveEmptyEntries);
 }

@@ -9,7 +9,12 @@ namespace Fundamentals.Labs;
 public sealed class EtcdCluster : RaftStore
 {
     /// <summary>The program.</summary>
-    public static readonly ServerProgram Program = new("etcd", Apt: "etcd-server", Brew: "etcd");
+    public static readonly ServerProgram Program = new("etcd", Apt: "etcd-server", Brew: "etcd")
+    {
+        IsBuiltIn = true,
+        // Ubuntu 22.04 has 3.3, which rejects --pre-vote.
+        MinimumVersion = new(3, 4),
+    };
 
     private const string Token = "lab";
 
@@ -21,7 +26,7 @@ public sealed class EtcdCluster : RaftStore
     /// <summary>Starts a cluster, and waits until it has a leader.</summary>
     /// <param name="lab">The lab that it belongs to.</param>
     /// <param name="members">How many members, from 1 to 7.</param>
-    /// <exception cref="LabException">etcd is not on this machine, or does not start.</exception>
+    /// <exception cref="LabException">etcd 3.4 or later is not on this machine, or does not start.</exception>
     public static async Task<EtcdCluster> StartAsync(Lab lab, int members = 3)
     {
         ArgumentNullException.ThrowIfNull(lab);

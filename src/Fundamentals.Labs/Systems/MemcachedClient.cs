@@ -9,7 +9,10 @@ namespace Fundamentals.Labs;
 public sealed class MemcachedClient
 {
     /// <summary>The program.</summary>
-    public static readonly ServerProgram Program = new("memcached", Apt: "memcached", Brew: "memcached");
+    public static readonly ServerProgram Program = new("memcached", Apt: "memcached", Brew: "memcached")
+    {
+        IsBuiltIn = true,
+    };
 
     private readonly StreamReader _answers;
     private readonly StreamWriter _requests;

@@ -9,7 +9,10 @@ namespace Fundamentals.Labs;
 public sealed class NatsQueue : IAsyncDisposable
 {
     /// <summary>The program.</summary>
-    public static readonly ServerProgram Program = new("nats-server", Apt: "nats-server", Brew: "nats-server");
+    public static readonly ServerProgram Program = new("nats-server", Apt: "nats-server", Brew: "nats-server")
+    {
+        IsBuiltIn = true,
+    };
 
     private const string Name = "orders";
 

@@ -1,4 +1,3 @@
-using System.Diagnostics;
 using System.Globalization;
 using Npgsql;
 
@@ -11,6 +10,8 @@ public sealed class PostgresPair
     public static readonly ServerProgram Program = Part("postgres");
 
     internal const string User = "lab";
+
+    private const int TimeoutSeconds = 5;
 
     // PostgreSQL refuses to run as root; it then runs as the user that its package has made.
     private static readonly string[] AsItsUser = Environment.IsPrivilegedProcess ? ["setpriv", "--reuid=postgres", "--regid=postgres", "--clear-groups"] : [];
@@ -47,15 +48,17 @@ public sealed class PostgresPair
     {
         var target = server == Primary.Name ? Primary : server == Standby.Name ? Standby
             : throw new ArgumentException($"Unknown server '{server}'. The servers are {Primary.Name} and {Standby.Name}.", nameof(server));
-        return NpgsqlDataSource.Create(string.Create(
-            CultureInfo.InvariantCulture, $"Host=127.0.0.1;Port={_lab.Network.AddProxy(name, server, target.Port)};Username={User};Database=postgres;Timeout=5;Command Timeout=5"));
+        var settings = PostgresConnection.To(_lab.Network.AddProxy(name, server, target.Port));
+        settings.Timeout = TimeoutSeconds;
+        settings.CommandTimeout = TimeoutSeconds;
+        return NpgsqlDataSource.Create(settings);
     }
 
     /// <summary>Creates a database cluster and starts a server on it.</summary>
     internal static Task<LabServer> StartEmptyAsync(Lab lab, string name, int port) => StartAsync(lab, name, port, data =>
         RunAsync(Part("initdb"), "--pgdata", data, "--username", User, "--auth", "trust", "--no-sync", "--no-locale", "--encoding", "UTF8"));
 
-    private static ServerProgram Part(string name) => new(name, Apt: "postgresql", Brew: "postgresql");
+    private static ServerProgram Part(string name) => new(name, Apt: "postgresql", Brew: "postgresql") { IsBuiltIn = true };
 
     private static async Task<LabServer> StartAsync(Lab lab, string name, int port, Func<string, Task> fill)
     {
@@ -64,14 +67,12 @@ public sealed class PostgresPair
         if (AsItsUser.Length > 0)
             await RunAsync("chown", "postgres", lab.FolderOf(name));
         await fill(data);
-        // On macOS, the server exits without a locale variable, which an editor started from the Dock lacks.
         string[] command =
         [
-            "/usr/bin/env", "LC_ALL=C",
             .. AsItsUser, file, "-D", data, "-p", port.ToString(CultureInfo.InvariantCulture), "-c", "listen_addresses=127.0.0.1",
             "-c", "unix_socket_directories=", "-c", "fsync=off", "-c", "dynamic_shared_memory_type=mmap",
         ];
-        var server = await lab.StartAsync(name, new ServerProgram(command[0], Program.Apt, Program.Brew), port, _ => command[1..]);
+        var server = await lab.StartAsync(name, Part(command[0]), port, _ => command[1..]);
         // A killed server leaves its shared memory behind. With mmap most is in its folder; the one segment that is not is named in
         // the seventh line of this file, and goes with its last user once it is marked.
         var segment = File.ReadLines(Path.Combine(data, "postmaster.pid")).ElementAt(6).Split(' ')[^1];
@@ -84,7 +85,7 @@ public sealed class PostgresPair
 
     private static async Task RunAsync(string file, params string[] arguments)
     {
-        using var process = Process.Start(new ProcessStartInfo(file, arguments) { RedirectStandardOutput = true, RedirectStandardError = true, UseShellExecute = false, WorkingDirectory = "/" })!;
+        using var process = FixedEnvironment.StartTool(file, arguments);
         var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
         await process.WaitForExitAsync();
         await output;

@@ -18,16 +18,11 @@ public static class PostgresServer
     {
         ArgumentNullException.ThrowIfNull(lab);
         var server = await PostgresPair.StartEmptyAsync(lab, "postgres", Lab.FreePort());
-        var dataSource = NpgsqlDataSource.Create(new NpgsqlConnectionStringBuilder
-        {
-            Host = "127.0.0.1",
-            Port = server.Port,
-            Username = PostgresPair.User,
-            Database = "postgres",
-            Options = "-c deadlock_timeout=20ms",
-            MaxPoolSize = 50,
-            Timeout = 60,
-        });
+        var settings = PostgresConnection.To(server.Port);
+        settings.Options = "-c deadlock_timeout=20ms";
+        settings.MaxPoolSize = 50;
+        settings.Timeout = 60;
+        var dataSource = NpgsqlDataSource.Create(settings);
         lab.Add(dataSource);
         await WaitUntilReadyAsync(dataSource);
         return dataSource;

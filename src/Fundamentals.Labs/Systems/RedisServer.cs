@@ -6,7 +6,10 @@ namespace Fundamentals.Labs;
 public static class RedisServer
 {
     /// <summary>The program.</summary>
-    public static readonly ServerProgram Program = new("redis-server", Apt: "redis-server", Brew: "redis");
+    public static readonly ServerProgram Program = new("redis-server", Apt: "redis-server", Brew: "redis")
+    {
+        IsBuiltIn = true,
+    };
 
     /// <summary>Gets a value indicating whether labs run on Garnet, since there is no Redis.</summary>
     /// <remarks>It's false while Redis is being installed, so that a lab doesn't change servers halfway.</remarks>

@@ -41,7 +41,30 @@ public sealed class LabServerTests : IAsyncDisposable
         LabServers.Require();
         var failure = await Assert.ThrowsAsync<LabException>(() => _lab.StartAsync("a", Shell, Lab.FreePort(), _ => ["-c", "echo address in use; exit 1"]));
 
-        Assert.Equal("a exited during startup. Last log lines: address in use", failure.Message);
+        Assert.Equal("a exited during startup. Its log: address in use", failure.Message);
+    }
+
+    [Fact]
+    public async Task StartAsync_ProgramThatPrintsItsHelpAfterTheReason_ShowsBothEndsOfTheLog()
+    {
+        LabServers.Require();
+
+        var failure = await Assert.ThrowsAsync<LabException>(
+            () => _lab.StartAsync("a", Shell, Lab.FreePort(), _ => ["-c", "echo unknown flag; seq 20"]));
+
+        Assert.EndsWith("Its log: unknown flag\n1\n2\n...\n18\n19\n20", failure.Message);
+    }
+
+    [Fact]
+    public async Task RestartAsync_ThatFails_ShowsOnlyItsOwnPartOfTheLog()
+    {
+        LabServers.Require();
+        const string script = "if [ -s log ]; then echo second start; else echo first start; fi";
+        await Assert.ThrowsAsync<LabException>(() => _lab.StartAsync("a", Shell, Lab.FreePort(), _ => ["-c", script]));
+
+        var failure = await Assert.ThrowsAsync<LabException>(_lab.Servers[0].RestartAsync);
+
+        Assert.EndsWith("Its log: second start", failure.Message);
     }
 
     [Theory]
