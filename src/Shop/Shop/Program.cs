@@ -9,7 +9,6 @@ var builder = WebApplication.CreateBuilder(args);
 var services = builder.Services;
 
 services.AddProblemDetails();
-services.AddValidation();
 services.Configure<RouteHandlerOptions>(options => options.ThrowOnBadRequest = false);
 services.AddSingleton(TimeProvider.System);
 services.AddDatabases(builder.Configuration);
@@ -47,8 +46,8 @@ var app = builder.Build();
 app.UseExceptionHandler();
 app.UseStatusCodePages();
 app.MapCatalog();
-app.MapOrders();
-app.MapAdmin();
+app.WithValidation().MapOrders();
+app.WithValidation().MapAdmin();
 if (app.Environment.IsDevelopment())
     app.MapStandIns();
 
