@@ -2,6 +2,7 @@
 # Writes the course and its extension. The editor waits for this script, so it does only what chapter 00 needs.
 set -euo pipefail
 cd "$(dirname "$0")/.."
+bash .devcontainer/remove-foreign-builds.sh
 dotnet build src/Fundamentals.Cli -c Release
 dotnet run --project src/Fundamentals.Cli -c Release --no-build -- init
 # devcontainer.json needs a path that doesn't depend on the repository's name.

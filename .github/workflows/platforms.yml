@@ -1,4 +1,5 @@
-# Windows, macOS and desktop VS Code. These jobs have yet to run, so they don't decide whether a commit is green.
+# Windows, macOS, desktop VS Code and the dev container.
+# These jobs have yet to run, so they don't decide whether a commit is green.
 # Once they pass, give this workflow the triggers of ci.yml.
 name: Platforms
 
@@ -19,7 +20,7 @@ env:
   FUNDAMENTALS_STRICT: "true"
 
 jobs:
-  # The README's first command in a fresh clone, under the kind of name that a home folder can have.
+  # The README's first command and the shop in a fresh clone, under the kind of name that a home folder can have.
   smoke:
     strategy:
       fail-fast: false
@@ -50,6 +51,34 @@ jobs:
         working-directory: Zoë O'Brien
         env:
           FUNDAMENTALS_STRICT: "false"
+
+  # "Reopen in Container" on a clone that was first built outside it.
+  dev-container:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-dotnet@v5
+        with:
+          dotnet-version: 10.0.x
+        env:
+          DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
+      - run: dotnet run --project src/Fundamentals.Cli -c Release -- init
+      - run: dotnet build my-course/shop
+      - name: Make the files writable but root's, as Docker Desktop shows those from Windows
+        run: |
+          chmod -R a+rwX .
+          sudo chown -R root:root ./*
+      - run: npm install --global @devcontainers/cli
+      - run: devcontainer up --workspace-folder .
+      - name: Run the shop on the container's PostgreSQL
+        run: >-
+          devcontainer exec --workspace-folder .
+          bash -c "cd my-course/shop && dotnet test --filter-class '*HappyPath' -e Database=Postgres"
+      - name: Run chapter 00
+        run: >-
+          devcontainer exec --workspace-folder .
+          dotnet run --project src/Fundamentals.Cli -c Release -- verify my-course/00-start-here.ipynb
 
   # The same tests where Jupyter and the browser may be absent: those skip, and say so.
   tests:

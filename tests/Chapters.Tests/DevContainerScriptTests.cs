@@ -7,6 +7,7 @@ namespace Chapters.Tests;
 public sealed class DevContainerScriptTests : IDisposable
 {
     private const string Dotnet = """
+        [ "$1" != build ] || mkdir -p artifacts/bin/Fundamentals.Cli
         [[ $* == *init ]] || exit 0
         mkdir -p my-course/.fundamentals/editor && touch my-course/.fundamentals/editor/course.vsix
         """;
@@ -15,6 +16,18 @@ public sealed class DevContainerScriptTests : IDisposable
 
     private static readonly string[] Hooks =
         ["onCreateCommand", "updateContentCommand", "postCreateCommand", "postStartCommand"];
+
+    private static readonly string[] BuildOutput =
+    [
+        "artifacts/bin/Fundamentals.Cli/Cli.dll", "artifacts/obj/Fundamentals.Cli/Cli.dll",
+        "my work/shop/Shop/bin/Shop.dll", "my work/shop/Shop/obj/Shop.dll",
+    ];
+
+    private static readonly string[] ReadersFiles =
+    [
+        "my work/.fundamentals/workspace.json", "my work/shop/Shop/Shop.csproj", "my work/shop/Shop/shop.db",
+        "my work/shop/notes/bin/script.sh", "my work/bin/script.sh", "artifacts/packages/Fundamentals.nupkg",
+    ];
 
     private readonly ScriptSandbox _container = new(".devcontainer");
 
@@ -62,6 +75,31 @@ public sealed class DevContainerScriptTests : IDisposable
         await RunAsync("updateContentCommand");
 
         Assert.Contains("-- init", _container.Calls);
+    }
+
+    [Theory]
+    [InlineData("onCreateCommand")]
+    [InlineData("postStartCommand")]
+    public async Task Hook_AfterAnotherUserHasBuilt_DeletesOnlyBuildOutputAndBuildsAgain(string hook)
+    {
+        WriteBuiltClone();
+        _container.Stub("id", "echo 4242");
+
+        await RunAsync(hook);
+
+        Assert.DoesNotContain(BuildOutput, _container.Folder.Has);
+        Assert.All(ReadersFiles, file => Assert.True(_container.Folder.Has(file)));
+        Assert.Contains("dotnet build src/Fundamentals.Cli", _container.Calls);
+    }
+
+    [Fact]
+    public async Task Setup_WithTheContainersOwnBuild_KeepsIt()
+    {
+        WriteBuiltClone();
+
+        await RunAsync(Hooks);
+
+        Assert.All(BuildOutput, file => Assert.True(_container.Folder.Has(file)));
     }
 
     [Fact]
@@ -142,6 +180,12 @@ public sealed class DevContainerScriptTests : IDisposable
 
     private static bool IsInstall(string call) =>
         !call.StartsWith("sudo", StringComparison.Ordinal) && call.Contains(" install");
+
+    private void WriteBuiltClone()
+    {
+        foreach (var file in BuildOutput.Concat(ReadersFiles))
+            _container.Folder.Write(file, "");
+    }
 
     private Task<string> RunThroughAsync(string lastHook) => RunAsync(Hooks[..(Array.IndexOf(Hooks, lastHook) + 1)]);
 

@@ -24,5 +24,15 @@ public sealed class EditorSetupTests
             Assert.Equal("jupyter-notebook", (string?)one["workbench.editorAssociations"]?["*.ipynb"]));
     }
 
+    [Fact]
+    public void Ports_InTheContainer_AreForwardedForTheShopButNotForLabs()
+    {
+        var container = NewContainer.Configuration;
+        var shop = container["portsAttributes"]!.AsObject().Single(port => (string?)port.Value!["label"] == "The shop");
+
+        Assert.Contains($"localhost:{shop.Key}", Read("src/Shop/Shop/Properties/launchSettings.json"));
+        Assert.Equal("ignore", (string?)container["otherPortsAttributes"]!["onAutoForward"]);
+    }
+
     private static string Read(string file) => File.ReadAllText(Path.Combine(Book.Root, file));
 }
