@@ -127,6 +127,27 @@ public sealed class WorkspaceFeatureTests
     }
 
     [Fact]
+    public async Task Continue_AfterTheChapterWasClosedBehindAnotherNotebook_KeepsThePlace()
+    {
+        const string code = "sim.Faults.Partition(";
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        var window = await server.OpenAsync(FirstChapter);
+        await window.Row("Continue").WaitForAsync();
+        await (await window.ScrollToAsync(window.Line(code))).ClickAsync();
+        await window.CommandAsync("View: Keep Editor");
+        await window.CommandAsync("Course: New Notebook");
+        await window.Line("record Order").ClickAsync();
+        await window.CommandAsync("View: Close All Editors");
+        await window.Line("record Order").WaitForAsync(new() { State = WaitForSelectorState.Hidden });
+
+        await window.Row("Continue").ClickAsync();
+
+        var selectedCell = window.Page.Locator(".code-cell-row.focused", new() { HasText = code });
+        await window.UntilAsync(async () => await selectedCell.BoundingBoxAsync() is { Y: > 0 and < 800 });
+    }
+
+    [Fact]
     public async Task Chapter_ThatAReleaseKeptAsMine_OpensWithItsAnswersAndKernel()
     {
         await using var server = new CodeServer();

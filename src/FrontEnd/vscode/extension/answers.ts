@@ -1,6 +1,7 @@
-// A learner's predictions and answers, in .answers.json beside the notebooks. docs/running.md describes the format.
+// A learner's predictions and answers, in .answers.json beside the notebooks.
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
+import { retryWhileInUse } from "./file-in-use";
 
 const VERSION = 1;
 export const ANSWERS_FILE = ".answers.json";
@@ -51,7 +52,7 @@ function replaceAnswers(notebook: string, cells: Record<string, CellAnswer> | un
 function write(path: string, file: AnswerFile): void {
   const temporary = `${path}.${process.pid}.tmp`;
   writeFileSync(temporary, `${JSON.stringify(file, null, 2)}\n`);
-  renameSync(temporary, path);
+  retryWhileInUse(() => renameSync(temporary, path));
 }
 
 const fileOf = (notebook: string): string => join(dirname(notebook), ANSWERS_FILE);

@@ -10,6 +10,12 @@ const { executeCommand } = vscode.commands;
 /** For each notebook, the cell that a link leads to, which mustn't end up inside a fold. */
 const destinations = new WeakMap<vscode.NotebookDocument, number>();
 
+/**
+ * The notebooks that are opening at the reader's place. Their selection says nothing about where to go, because a
+ * tab that was closed behind another notebook comes back with that notebook's selection.
+ */
+const resuming = new WeakSet<vscode.NotebookDocument>();
+
 /** The indexes of the first visible cell and of the selected one. */
 interface Place {
   top: number;
@@ -34,10 +40,11 @@ export function prepareNotebooks(context: vscode.ExtensionContext, controller: s
     if (editor !== vscode.window.activeNotebookEditor || editor.visibleRanges.every((range) => range.isEmpty)) return;
     prepared.add(editor);
     await selectOnce(context, editor, controller);
-    await fold(editor);
+    const place = context.workspaceState.get<Place>(placeKey(editor.notebook.uri));
+    await fold(editor, resuming.has(editor.notebook) ? place : undefined);
     // If it has closed meanwhile, the destination belongs to the notebook's next editor.
     if (!vscode.window.visibleNotebookEditors.includes(editor)) return void prepared.delete(editor);
-    restorePlace(editor, context.workspaceState.get(placeKey(editor.notebook.uri)));
+    restorePlace(editor, place);
     placed.add(editor);
     read.fire(editor);
   };
@@ -62,8 +69,10 @@ export function prepareNotebooks(context: vscode.ExtensionContext, controller: s
 
 /** VS Code restores a position in pixels before it has measured the text, and so lands several cells too far down. */
 function restorePlace(editor: vscode.NotebookEditor, place: Place | undefined): void {
+  const isResuming = resuming.delete(editor.notebook);
   // A link or a search result has selected a cell of its own.
-  const isLedElsewhere = destinations.delete(editor.notebook) || ![0, place?.selected].includes(editor.selection.start);
+  const hasOwnSelection = !isResuming && ![0, place?.selected].includes(editor.selection.start);
+  const isLedElsewhere = destinations.delete(editor.notebook) || hasOwnSelection;
   if (!place || isLedElsewhere) return;
   const { AtTop, InCenterIfOutsideViewport } = vscode.NotebookEditorRevealType;
   editor.selection = new vscode.NotebookRange(place.selected, place.selected + 1);
@@ -81,7 +90,7 @@ export function resume(context: vscode.ExtensionContext, uri: vscode.Uri, cell: 
 export async function openAt(uri: vscode.Uri, place: number | string[]): Promise<void> {
   const notebook = await vscode.workspace.openNotebookDocument(uri);
   const index = typeof place === "number" ? Math.min(place, notebook.cellCount - 1) : findHeading(notebook, place);
-  if (index === undefined) return void await vscode.window.showNotebookDocument(notebook);
+  if (index === undefined) return showAtReadersPlace(notebook);
   destinations.set(notebook, index);
   const range = new vscode.NotebookRange(index, index + 1);
   const editor = await vscode.window.showNotebookDocument(notebook, { selections: [range] });
@@ -91,6 +100,12 @@ export async function openAt(uri: vscode.Uri, place: number | string[]): Promise
   editor.revealRange(range, vscode.NotebookEditorRevealType.AtTop);
   // Otherwise the next editor of this notebook would open here too, instead of at the reader's place.
   if (placed.has(editor)) destinations.delete(notebook);
+}
+
+async function showAtReadersPlace(notebook: vscode.NotebookDocument): Promise<void> {
+  resuming.add(notebook);
+  const editor = await vscode.window.showNotebookDocument(notebook);
+  if (placed.has(editor)) resuming.delete(notebook);
 }
 
 export function findHeading(notebook: vscode.NotebookDocument, names: string[]): number | undefined {
@@ -103,14 +118,15 @@ export function findGoingDeeper(notebook: vscode.NotebookDocument): number | und
   return notebook.getCells().find((cell) => headingsOf(cell)[0]?.startsWith("Going deeper"))?.index;
 }
 
-async function fold(editor: vscode.NotebookEditor): Promise<void> {
+async function fold(editor: vscode.NotebookEditor, resumeAt: Place | undefined): Promise<void> {
   const { notebook, visibleRanges } = editor;
   const ranges = codeCells(notebook).filter((cell) => markersOf(cell).jupyter?.source_hidden).map(rangeOf);
   if (ranges.length > 0) await executeCommand("notebook.cell.collapseCellInput", { ranges, document: notebook.uri });
   // On a slow machine, the reader may have clicked a cell in the meantime.
   const { selection } = editor;
   const deeper = findGoingDeeper(notebook);
-  const place = Math.max(selection.start, visibleRanges[0]?.start ?? 0, destinations.get(notebook) ?? 0);
+  const { selected, top } = resumeAt ?? { selected: selection.start, top: visibleRanges[0]?.start ?? 0 };
+  const place = Math.max(selected, top, destinations.get(notebook) ?? 0);
   if (deeper === undefined || place >= deeper) return;
   if (editor !== vscode.window.activeNotebookEditor) return;
   await executeCommand("notebook.fold", { index: deeper, levels: 1, direction: "down" });
