@@ -46,6 +46,7 @@ internal static class CodeCommand
         Console.WriteLine(isNew
             ? "Opened chapter 00. When you run its first cell, VS Code may ask you to trust the folder."
             : "Opened your course. Continue, in the Course view, takes you to where you left off.");
+        Console.WriteLine(editor.IfCourseViewIsMissing);
         return ExitCodes.Success;
     }
 }

@@ -15,6 +15,12 @@ internal sealed record EditorProgram(string File)
     private static readonly (string Variable, string Path)[] Installations =
         [("LOCALAPPDATA", $"Programs/{WindowsProgram}"), ("ProgramFiles", WindowsProgram), ("HOME", MacProgram)];
 
+    /// <summary>Gets advice for a window in the wrong editor or profile, which the command can't detect.</summary>
+    public string IfCourseViewIsMissing => $"""
+        The editor is {File}. To use another one, pass --editor.
+        If it has no Course view, right-click {ExtensionPackage.Name} in its Explorer and choose Install Extension VSIX.
+        """;
+
     /// <summary>Finds the program that the user named, or else a usual one. Returns null if there is none.</summary>
     /// <param name="named">The value of <c>--editor</c>.</param>
     /// <param name="readVariable">Reads an environment variable.</param>

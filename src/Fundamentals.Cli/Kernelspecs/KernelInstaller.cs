@@ -55,7 +55,8 @@ internal sealed class KernelInstaller(IKernelPublisher publisher)
         }
 
         var program = KernelSpec.FileOf(target);
-        AtomicFile.Write(spec.File, Encoding.UTF8.GetBytes(spec.Json([DotnetHost.Path, program], (PlotlyJs.KernelspecKey, plotlyJs))));
+        string[] command = [.. DotnetHost.WithFallback(DotnetHost.Path), program];
+        AtomicFile.Write(spec.File, Encoding.UTF8.GetBytes(spec.Json(command, (PlotlyJs.KernelspecKey, plotlyJs))));
 
         // A kernel that is running now loads more of its files later, so the program before this one stays until the next time.
         foreach (var old in programs.SkipLast(1))

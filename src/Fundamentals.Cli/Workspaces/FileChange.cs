@@ -1,3 +1,4 @@
+using System.Text;
 using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Cli.Workspaces;
@@ -42,34 +43,46 @@ internal sealed record FileChange(string Name, ChangeKind Kind, WorkspaceFile? F
     {
         if (!Path.Exists(path))
             return new(name, wanted is null ? ChangeKind.None : ChangeKind.Add, wanted);
-        var current = FingerprintOnDisk(name, path);
-        var isUntouched = current is not null && (recorded.Contains(current) || WorkspaceFile.IsInternal(name));
+        var current = FingerprintsOnDisk(name, path);
+        var isUntouched = WorkspaceFile.IsInternal(name) ? current.Length > 0 : current.Intersect(recorded).Any();
         var kind = (wanted, isUntouched) switch
         {
             (null, true) => ChangeKind.Remove,
             (null, false) => ChangeKind.Keep,
-            _ when current == wanted.Fingerprint => ChangeKind.None,
+            _ when current.Contains(wanted.Fingerprint) => ChangeKind.None,
             (_, true) => ChangeKind.Refresh,
             _ => recorded.Contains(wanted.Fingerprint) ? ChangeKind.Keep : ChangeKind.KeepOutdated,
         };
         return new(name, kind, wanted);
     }
 
-    // Null for anything that init can't have written: a folder, a link or a file that can't be read.
-    private static string? FingerprintOnDisk(string name, string path)
+    // Empty for anything that init can't have written: a folder, a link or a file that can't be read.
+    private static string[] FingerprintsOnDisk(string name, string path)
     {
         try
         {
             return new FileInfo(path) switch
             {
-                { Exists: false } or { LinkTarget: not null } => null,
-                { Length: 0 } => new WorkspaceFile(name, []).Fingerprint,
-                _ => new WorkspaceFile(name, InputFile.ReadBytes(path)).Fingerprint,
+                { Exists: false } or { LinkTarget: not null } => [],
+                { Length: 0 } => FingerprintsOf(name, []),
+                _ => FingerprintsOf(name, InputFile.ReadBytes(path)),
             };
         }
         catch (Exception e) when (e is IOException or UnauthorizedAccessException)
         {
-            return null;
+            return [];
         }
+    }
+
+    // The course writes LF, and Git on Windows turns that into CRLF, which doesn't count as work.
+    private static string[] FingerprintsOf(string name, byte[] content)
+    {
+        var exact = new WorkspaceFile(name, content).Fingerprint;
+        if (WorkspaceFile.IsInternal(name) || !content.Contains((byte)'\r'))
+            return [exact];
+
+        // Latin-1 leaves every other byte as it is.
+        var text = Encoding.Latin1.GetString(content).Replace("\r\n", "\n", StringComparison.Ordinal);
+        return [exact, new WorkspaceFile(name, Encoding.Latin1.GetBytes(text)).Fingerprint];
     }
 }

@@ -40,6 +40,7 @@ internal sealed class LearnerNotebook
         }).ToList();
         if (cells is [{ Kind: CellKind.Markdown } first, ..] && first.Source.Split('\n', 2) is [['#', ..] title, var rest])
             cells[0] = first.WithSource($"{title}\n\n{SetupNote}\n{rest}");
+        // The extension looks up the original to decide how the notebook runs, and what it's restored to.
         return published.WithCells(cells).WithMetadata("course", new JsonObject { ["version"] = 1, ["original"] = name });
     }
 

@@ -124,7 +124,7 @@ internal sealed class Workspace(string root)
         }
 
         Directory.CreateDirectory(Path.GetDirectoryName(target)!);
-        File.Move(staged, target, overwrite: change.Kind == ChangeKind.Refresh);
+        AtomicFile.Move(staged, target, overwrite: change.Kind == ChangeKind.Refresh);
     }
 
     // A notebook that is untouched here can still hold work, if it was copied from a checkout that the learner had edited.

@@ -32,7 +32,7 @@ public static class AtomicFile
         {
             using (var file = new FileStream(temporary, options))
                 file.Write(content);
-            Replace(target, temporary);
+            Move(temporary, target, overwrite: true);
         }
         finally
         {
@@ -51,7 +51,7 @@ public static class AtomicFile
     }
 
     // Windows can't replace a file while a reader, another writer or a virus scanner has it open.
-    private static void Replace(string target, string temporary)
+    internal static void Move(string source, string target, bool overwrite)
     {
         for (var attempt = 1; ; attempt++)
         {
@@ -59,7 +59,7 @@ public static class AtomicFile
             {
                 // This process's writers take turns, or they could use up each other's attempts.
                 lock (Moving)
-                    File.Move(temporary, target, overwrite: true);
+                    File.Move(source, target, overwrite);
                 return;
             }
             catch (Exception e) when (attempt < MaxAttempts && MayBeInUse(e))

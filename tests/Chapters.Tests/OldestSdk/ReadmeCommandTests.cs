@@ -26,7 +26,9 @@ public sealed class ReadmeCommandTests(OldestSdkClone clone) : IClassFixture<Old
 
         using var code = await clone.StartAsync($"{Cli} code", "--editor", editor);
 
-        Assert.Contains("Opened chapter 00", await OldestSdkClone.SucceedAsync(code));
+        var output = await OldestSdkClone.SucceedAsync(code);
+        Assert.Contains("Opened chapter 00", output);
+        Assert.Contains($"The editor is {editor}.", output);
     }
 
     [Fact]

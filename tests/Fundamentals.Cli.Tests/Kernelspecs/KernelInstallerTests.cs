@@ -19,9 +19,10 @@ public sealed class KernelInstallerTests : IDisposable
         Assert.False(installed.Replaced);
         Assert.Equal(_folder[$"{Name}/kernel-1/Fundamentals.Kernel.dll"], installed.Program);
         Assert.Equal("program", File.ReadAllText(installed.Program));
+        var host = DotnetHost.WithFallback(DotnetHost.Path);
         var expected = new JsonObject
         {
-            ["argv"] = new JsonArray(DotnetHost.Path, installed.Program, "--connection-file", "{connection_file}"),
+            ["argv"] = new JsonArray([.. host, installed.Program, "--connection-file", "{connection_file}"]),
             ["display_name"] = "C# (Fundamentals)",
             ["language"] = "C#",
             ["interrupt_mode"] = "message",

@@ -59,6 +59,23 @@ public sealed class WorkspaceTests : IDisposable
     }
 
     [Fact]
+    public void Update_AfterGitChangedTheLineEndings_KeepsOnlyRealWork()
+    {
+        string[] names = ["same.md", "newer.md", "removed.md", "edited.md"];
+        Update([.. names.Select(name => (name, "Zoë\n"))]);
+        foreach (var name in names)
+            _folder.Write($"mine/{name}", "Zoë\r\n");
+        _folder.Write("mine/edited.md", "Zoë\r\nmy notes\r\n");
+
+        var report = Update([("same.md", "Zoë\n"), ("newer.md", "Ann\n"), ("edited.md", "Zoë\n")]);
+
+        Assert.Equal(
+            ["  Refreshed: 1 supporting file.", "  Removed: 1 supporting file.", "  Kept your work in: edited.md."],
+            report[1..]);
+        Assert.Equal("Ann\n", _folder.Read("mine/newer.md"));
+    }
+
+    [Fact]
     public void Update_FoldersThatLeftTheCourse_RemovesOnlyThoseWithNothingOfTheLearners()
     {
         Update([.. Edition(1), ("untouched/a.md", "old"), ("shared/a.md", "old")]);
