@@ -33,6 +33,7 @@ internal static class FixedEnvironment
         {
             RedirectStandardOutput = true,
             RedirectStandardError = true,
+            UseShellExecute = false,
             WorkingDirectory = "/",
         };
         ApplyTo(start);

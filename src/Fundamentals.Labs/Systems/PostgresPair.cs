@@ -58,7 +58,8 @@ public sealed class PostgresPair
     internal static Task<LabServer> StartEmptyAsync(Lab lab, string name, int port) => StartAsync(lab, name, port, data =>
         RunAsync(Part("initdb"), "--pgdata", data, "--username", User, "--auth", "trust", "--no-sync", "--no-locale", "--encoding", "UTF8"));
 
-    private static ServerProgram Part(string name) => new(name, Apt: "postgresql", Brew: "postgresql") { IsBuiltIn = true };
+    private static ServerProgram Part(string name) =>
+        new(name, Apt: "postgresql", Brew: "postgresql") { IsBuiltIn = true };
 
     private static async Task<LabServer> StartAsync(Lab lab, string name, int port, Func<string, Task> fill)
     {
