@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.Net.Http.Json;
 using System.Text.Json.Nodes;
@@ -38,7 +39,8 @@ internal sealed class Customer(World world, string name)
 {
     private static readonly TimeSpan BrowserTimeout = TimeSpan.FromMinutes(2), RealTimerAllowance = TimeSpan.FromSeconds(5);
 
-    private readonly Dictionary<string, (string Value, DateTimeOffset? Expires)> _cookies = [];
+    // A double click has two responses in flight.
+    private readonly ConcurrentDictionary<string, (string Value, DateTimeOffset? Expires)> _cookies = [];
 
     /// <summary>The trace that this browser's requests belong to.</summary>
     public ActivityTraceId Trace { get; } = ActivityTraceId.CreateRandom();
