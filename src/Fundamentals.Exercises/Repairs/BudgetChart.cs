@@ -12,6 +12,9 @@ internal static class BudgetChart
     private const double LongestBar = 2;
     private const double AxisEnd = 3.4;
 
+    private static readonly double[] Ticks = [0, 1, LongestBar];
+    private static readonly string[] TickLabels = ["0", "budget", "2× or more"];
+
     public static Picture Of(IReadOnlyList<Budget> budgets)
     {
         var title = $"Your design meets {budgets.Count(budget => budget.IsMet)} of {budgets.Count} budgets";
@@ -23,11 +26,7 @@ internal static class BudgetChart
 
         return Picture.From(new Sheet(title, description, traces, Scale.Between(0, AxisEnd), lanes)
         {
-            XAxis =
-            [
-                ("tickvals", new[] { 0, 1, LongestBar }),
-                ("ticktext", new[] { "0", "budget", "2× or more" }),
-            ],
+            XAxis = [("tickvals", Ticks), ("ticktext", TickLabels)],
             Shapes = [DrawLimit()],
         });
     }

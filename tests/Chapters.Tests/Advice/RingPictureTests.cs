@@ -35,7 +35,8 @@ public sealed class RingPictureTests(RingPictureTests.Chapter chapter) : IClassF
 
         foreach (var node in (string[])["ash", "birch", "cedar", "oak"])
         {
-            var drawn = Regex.Match(picture!, $@"{node} (\d+)%").Groups[1].Value;
+            var drawn = Regex.Match(picture!, $@"{node} (?<share>\d+)%", RegexOptions.None, Patience.Limit)
+                .Groups["share"].Value;
             var owned = await chapter.RunAsync(
                 $"""100 * keys.Count(key => FindOnRing(ring, key) == "{node}") / keys.Count""");
             Assert.InRange(int.Parse(drawn) - int.Parse(owned!), -2, 2);
