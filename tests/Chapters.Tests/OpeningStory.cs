@@ -36,6 +36,7 @@ internal static partial class OpeningStory
 
     private static string Blank(string text) => new(' ', text.Length);
 
-    [GeneratedRegex("takes about [0-9]+ minutes, plus [0-9]+", RegexOptions.None, matchTimeoutMilliseconds: 10_000)]
+    [GeneratedRegex(
+        "takes about [0-9]+ minutes(, plus [0-9]+)?", RegexOptions.ExplicitCapture, matchTimeoutMilliseconds: 10_000)]
     private static partial Regex StatedMinutes();
 }
