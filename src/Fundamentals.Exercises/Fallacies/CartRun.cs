@@ -13,6 +13,7 @@ internal sealed class CartRun
 
     private const string Shop = "shop", Registry = "registry";
     private const int SmallestCart = 3, CartSizes = 5;
+    private const int CallsShown = 3;
 
     // Far more than any design within the budget for data needs, and few enough to stop a runaway one quickly.
     private const int MaxEvents = 100_000;
@@ -42,11 +43,6 @@ internal sealed class CartRun
     /// <inheritdoc cref="CartCatalog.FirstRejection"/>
     public string? FirstRejection => _catalog.FirstRejection;
 
-    /// <summary>Gets the bytes sent to and from Washington, including headers.</summary>
-    public long Bytes => new[] { Registry, Move.OldServer, Move.NewServer }
-        .SelectMany(node => _sim.Trace.SendsTo(node).Concat(_sim.Trace.SendsFrom(node)))
-        .Sum(sent => (long)MessageSize.Of(sent.Message!.Body));
-
     public static CartRun Play(Action<Service> design, CatalogMove move, Action<Simulation> watch)
     {
         var run = new CartRun(design, move);
@@ -59,18 +55,30 @@ internal sealed class CartRun
         return run;
     }
 
+    /// <summary>Lists the bytes of each message to or from Washington, including its headers.</summary>
+    public List<long> ListMessageSizes() => new[] { Registry, Move.OldServer, Move.NewServer }
+        .SelectMany(node => _sim.Trace.SendsTo(node).Concat(_sim.Trace.SendsFrom(node)))
+        .Select(sent => (long)MessageSize.Of(sent.Message!.Body))
+        .ToList();
+
     /// <summary>Plays this run again with a log, which marks a visit.</summary>
     public LoggedRun Replay(CartVisit visit, Action<Simulation> watch) => new(watch, record =>
     {
         var trace = Play(_design, Move, record)._sim.Trace;
         var request = trace.SendsFrom(visit.Customer).FirstOrDefault();
         var response = trace.DeliveriesTo(visit.Customer).FirstOrDefault();
+        var calls = trace.CausesOf(response)
+            .Where(cause => cause.Kind is TraceKind.Send && cause.Node == Shop && cause.Message!.To != visit.Customer)
+            .TakeLast(CallsShown);
+        HarmMark?[] marks =
+        [
+            request.Mark($"The customer opens a cart of {visit.Cart.Length} books."),
+            .. calls.Select(call => call.Mark("The page waits for this call.")),
+            response.Mark(Describe(visit)),
+        ];
 
         // The shortfall already says what was expected and what happened.
-        return Evidence.HarmOf(
-            sentence: "",
-            request.Mark($"The customer opens a cart of {visit.Cart.Length} books."),
-            response.Mark(Describe(visit)));
+        return Evidence.HarmOf(sentence: "", marks);
     });
 
     private static string Describe(CartVisit visit) => visit switch

@@ -41,18 +41,30 @@ internal static class CartVerdict
         return new(budget, fact, run, wrong.FirstOrDefault());
     }
 
+    // Errors have their own budget. They can be quick and small, so they would hide a slow or large page.
+    private static IReadOnlyList<CartVisit> ListMeasured(CartRun run)
+    {
+        var served = run.Visits.Where(visit => !visit.HasFailed).ToList();
+        return served.Count > 0 ? served : run.Visits;
+    }
+
     private static Score MeasureMedian(CartRun run)
     {
-        var median = run.Visits.OrderBy(visit => visit.Wait).ElementAt(run.Visits.Count / 2);
+        var visits = ListMeasured(run);
+        var median = visits.OrderBy(visit => visit.Wait).ElementAt(visits.Count / 2);
         var budget = new Budget("median wait", WaitMsOf(median), MaxMedianMs, "ms");
-        return new(budget, $"The median customer waits for {budget.Format(budget.Value)}.", run, median);
+        return new(budget, $"The median page takes {budget.Format(budget.Value)}.", run, median);
     }
 
     private static Score MeasureData(CartRun run)
     {
-        var kilobytes = Math.Round(run.Bytes / BytesPerKilobyte / CartRun.Customers, digits: 1);
+        var pages = ListMeasured(run).Count;
+        var sizes = run.ListMessageSizes();
+        var largest = Math.Round(sizes.DefaultIfEmpty().Max() / BytesPerKilobyte, digits: 1);
+        var kilobytes = Math.Round(sizes.Sum() / BytesPerKilobyte / pages, digits: 1);
         var budget = new Budget("data per page", kilobytes, MaxKilobytesPerPage, "KB");
-        var fact = $"The shop exchanges {budget.Format(kilobytes)} per page with the catalog and the registry.";
+        var fact = $"The shop exchanges {budget.Format(kilobytes)} per page with the catalog and the registry. "
+            + $"Its {pages} pages take {sizes.Count} messages, of up to {budget.Format(largest)} each.";
         return new(budget, fact, run, Example: null);
     }
 
@@ -62,7 +74,9 @@ internal static class CartVerdict
         var name = run.Move.IsSilent ? "errors (silent)" : "errors (refused)";
         var budget = new Budget(name, failed.Count, MaxFailedPages);
         var fact = $"{failed.Count} of {CartRun.Customers} customers get no page.";
-        return new(budget, fact, run, failed.LastOrDefault());
+
+        // The first few errors are allowed, so show the one that breaks the budget.
+        return new(budget, fact, run, failed.ElementAtOrDefault(MaxFailedPages));
     }
 
     private static Score MeasureSlowest(CartRun run)

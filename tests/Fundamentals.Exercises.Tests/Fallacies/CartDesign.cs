@@ -21,6 +21,8 @@ internal sealed record CartDesign
 
     public TimeSpan Ttl { get; init; } = 1.Hours;
 
+    public bool CachesOnlyTheFirstAddress { get; init; }
+
     public TimeSpan? RefreshPeriod { get; init; }
 
     public bool CachesPrices { get; init; }
@@ -48,8 +50,9 @@ internal sealed record CartDesign
         public async Task LookUp()
         {
             using var http = app.Http(design.Timeout);
+            var ttl = design.CachesOnlyTheFirstAddress && _address is not null ? TimeSpan.Zero : design.Ttl;
             _address = await http.GetStringAsync("http://registry/catalog");
-            _expiresAt = app.Now + design.Ttl;
+            _expiresAt = app.Now + ttl;
         }
 
         public async Task<object> ShowCart(int[] cart)

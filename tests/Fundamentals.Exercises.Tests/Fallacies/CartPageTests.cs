@@ -28,6 +28,7 @@ public sealed class CartPageTests
     {
         ["small batches in a row"] = (new() { BatchSize = 3, IsSequential = true }, [Median]),
         ["a lookup for every page"] = (new() { Ttl = TimeSpan.Zero }, [Median]),
+        ["a lookup for every page after the move"] = (new() { CachesOnlyTheFirstAddress = true }, [Median]),
         ["whole books"] = (new() { Fields = "" }, [Data]),
         ["no price"] = (new() { Fields = "&fields=name" }, [Wrong]),
         ["cached prices"] = (new() { CachesPrices = true }, [Wrong]),
@@ -92,11 +93,20 @@ public sealed class CartPageTests
         Assert.Equal(CheckStatus.Wrong, result.Status);
     }
 
+    [Fact]
+    public void Check_ASlowRetry_ShowsTheCallToTheSilentServer()
+    {
+        var result = Check(new CartDesign { Attempts = 2, Timeout = 700.Milliseconds }.Start);
+
+        Assert.Matches("to catalog-58.*The page waits for this call", $"{result}");
+    }
+
     [Theory]
     [InlineData(3)]
+    [InlineData(4)]
     [InlineData(5)]
+    [InlineData(6)]
     [InlineData(10)]
-    [InlineData(12)]
     public void Check_OnlyALongTtl_NeverPassesByLuck(int seconds) =>
         Assert.NotEmpty(ListMissed(Check((NoEviction with { Ttl = seconds.Seconds }).Start)));
 
