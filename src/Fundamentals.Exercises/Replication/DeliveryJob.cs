@@ -35,8 +35,8 @@ internal static class DeliveryJob
         Scenario = RunOrders,
         Measure = (design, watch) => new OverlappingHolders(run => BuildDepot(run, design), watch).Measure(),
         Promise = Promise,
-        WhenSolved = "A lease makes it rare for two workers to overlap. Only the service that stores the data can "
-            + "make it harmless.",
+        WhenSolved = "A lease can only make overlaps rare. The service that stores the data has to make them "
+            + "harmless.",
     };
 
     private static void LockServer(Service locks)

@@ -25,29 +25,43 @@ internal sealed class OverlappingHolders(Func<Shoppers, DeliveryDepot> build, Ac
 
     public Measurement Measure()
     {
-        var failure = ListStalls()
+        var calm = Play(FaultSchedule.Empty, watch).Simulation.Trace;
+        var failure = ListStalls(calm)
             .SelectMany(ListOverlaps)
+            .Concat(ListLateRepeats(calm))
             .FirstOrDefault(faults => Play(faults, watch).Simulation.Violation is not null);
         return failure is null ? new() : Explain(failure);
     }
 
-    private IEnumerable<Stall> ListStalls()
+    private static IEnumerable<TraceEvent> ListRequests(Trace calm) =>
+        calm.SendsTo(DatabaseName).Where(sent => sent.Node == Stalled).Take(MaxSteps);
+
+    private static IEnumerable<Stall> ListStalls(Trace calm)
     {
-        var calm = Play(FaultSchedule.Empty, watch).Simulation.Trace;
         foreach (var delivery in calm.DeliveriesTo(Stalled).Take(MaxSteps))
         {
             var start = delivery.At - Moment;
             yield return new(start, length => new(Fault.Pause(Stalled), start, length));
         }
 
-        var requests = calm.SendsTo(DatabaseName).Where(sent => sent.Node == Stalled);
-        foreach (var (i, sent) in requests.Take(MaxSteps).Index())
+        foreach (var (i, sent) in ListRequests(calm).Index())
         {
             yield return new(
                 sent.At,
                 length => new(Fault.DelayMessage(Stalled, DatabaseName, length, number: i + 1), TimeSpan.Zero));
         }
     }
+
+    // A repeat of one request arrives just before the next one, which defeats a fence that an old holder can lower.
+    private static IEnumerable<FaultSchedule> ListLateRepeats(Trace calm) =>
+        from number in Enumerable.Range(1, ListRequests(calm).Count()).SkipLast(1)
+        let repeat = Fault.DuplicateMessage(Stalled, DatabaseName, Shoppers.Outage, number: number)
+        let delay = Fault.DelayMessage(Stalled, DatabaseName, Shoppers.Outage, number: number + 1)
+        select new FaultSchedule(new ScheduledFault(repeat, TimeSpan.Zero), new ScheduledFault(delay, TimeSpan.Zero));
+
+    private static string Describe(ScheduledFault step) => step.For is { } length
+        ? $"{step.Fault} at {Words.Time(step.At)}, for {Words.Time(length)}"
+        : $"{step.Fault}";
 
     // The longest stall shows when the second worker gets its turn, whatever the lease's length.
     private IEnumerable<FaultSchedule> ListOverlaps(Stall stall) =>
@@ -87,10 +101,7 @@ internal sealed class OverlappingHolders(Func<Shoppers, DeliveryDepot> build, Ac
             return run.FindHarm();
         });
         var verdict = $"Invariant broken: {sim.Violation}.";
-        var stall = faults.Faults[0];
-        var tried = stall.For is { } length
-            ? $"{stall.Fault} at {Words.Time(stall.At)}, for {Words.Time(length)}"
-            : $"{stall.Fault}";
+        var tried = string.Join('\n', faults.Faults.Select(Describe));
         return new()
         {
             Shortfall = new(verdict, tried, DeliveryJob.Promise, sim.Outcome),

@@ -31,6 +31,7 @@ public sealed class DeliveryJobRepairTests() : RepairTests<JobDesign>(Chapter06.
         ["fencing only saves"] = (Disappears, (Lock(), Worker(), Fence(KeepToken))),
         ["fencing only saves, with a longer lease"] = (Disappears, (Lock(seconds: 10), Worker(), Fence(KeepToken))),
         ["a load that lowers the fence"] = (Disappears, (Lock(), Worker(), Fence((_, token) => token))),
+        ["only the last loader may save"] = (Disappears, (Lock(), Worker(), TrustTheLastLoad)),
         ["the database asks the lock"] = (Disappears, (Lock(), Worker(), AskTheLock)),
         ["ignoring a refusal"] = (Unlisted, (Lock(), Worker(ignoresRefusal: true), Fence(Math.Max))),
         ["ignoring a refusal, with a longer lease"] =
@@ -55,6 +56,18 @@ public sealed class DeliveryJobRepairTests() : RepairTests<JobDesign>(Chapter06.
         ["never confirming"] = [@"Ann's order still wasn't confirmed.* false \d+ times", "turns Ann's order away"],
         ["ignoring a refusal"] = ["Ann's lamp was confirmed, but", "Send worker 1: worker 1 confirms the lamp"],
     };
+
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public void Check_TheSameCallForAnotherCustomer_IsNotCalledARetry()
+    {
+        var (_, worker, database) = Original;
+
+        var picture = Check((Lock(seconds: 70), worker, database)).Diagram!.AltText;
+
+        Assert.Contains("“LoadList”", picture);
+        Assert.DoesNotContain("“LoadList”, and sends it again", picture);
+    }
 
     private static Action<Service> Lock(double seconds = 0.5) => locks =>
     {
@@ -118,6 +131,17 @@ public sealed class DeliveryJobRepairTests() : RepairTests<JobDesign>(Chapter06.
             return save.Token == highest && Replace(list, save.Orders);
         });
     };
+
+    private static void TrustTheLastLoad(Service db, List<string> list)
+    {
+        var lastToken = 0;
+        db.Map((Load load) =>
+        {
+            lastToken = load.Token;
+            return list.ToArray();
+        });
+        db.Map((Save save) => save.Token == lastToken && Replace(list, save.Orders));
+    }
 
     private static void Overwrite(Service db, List<string> list)
     {

@@ -101,7 +101,19 @@ internal sealed class Reactions(FailedRun run, List<TraceEvent> causes)
     private Flight? NextAfter(Flight request, TraceEvent end) =>
         run.SentBy(end).FirstOrDefault(flight => !_traffic.IsResponse(flight)) ?? RetryOf(request, end);
 
-    private Flight? RetryOf(Flight request, TraceEvent end) => _traffic.All.Find(flight =>
-        flight.Sent.Id > end.Id && !flight.IsUnsent
-        && flight.Message.From == request.Message.From && flight.Text == request.Text);
+    private Flight? RetryOf(Flight request, TraceEvent end)
+    {
+        var repeat = _traffic.All.Find(flight =>
+            flight.Sent.Id > end.Id && !flight.IsUnsent
+            && flight.Message.From == request.Message.From && flight.Text == request.Text);
+        return repeat is null || ServeDifferentUsers(request, repeat) ? null : repeat;
+    }
+
+    private bool ServeDifferentUsers(Flight one, Flight other) =>
+        UserBehind(one) is { } user && UserBehind(other) is { } otherUser && user != otherUser;
+
+    private string? UserBehind(Flight flight) => run.CausesOf(flight.Sent)
+        .Where(cause => cause.Kind is TraceKind.Send && !run.Trace.Nodes.Contains(cause.Node))
+        .Select(cause => cause.Node)
+        .FirstOrDefault();
 }
