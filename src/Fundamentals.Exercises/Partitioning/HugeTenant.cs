@@ -16,7 +16,7 @@ internal static class HugeTenant
     public static Exercise<Func<Design>, string, Finding> Make() => new(
         "10.6",
         "One huge tenant",
-        nudge: "Start with the tenant as the key, and see which budget it misses. Does every tenant need the same "
+        nudge: "Start with the tenant as the key, and see which budgets it misses. Does every tenant need the same "
             + "kind of key?",
         idea: "Split only the huge tenant into a fixed number of pieces, so that its query can list them all. Choose "
             + "an order's piece by something that varies even when one customer places most of a day's orders.",
@@ -25,9 +25,10 @@ internal static class HugeTenant
     {
         Cases = [$"three days of orders, on {TenantPlacement.RingCount} rings of {TenantPlacement.NodeCount} nodes"],
         Ask = (answer, _, _) => Judge(answer()),
-        Right = _ => new Finding(Summarize(missedOrders: 0, MaxPeakPercent, MaxNodesPerQuery) + ", or less"),
-        WhenSolved = "Every query finds its orders, and no node is overloaded. The huge tenant pays for that with a "
-            + "query that asks several nodes.",
+        Right = _ => new Finding(
+            $"no order missed, a load of at most {MaxPeakPercent}%, and at most {MaxNodesPerQuery} nodes per query"),
+        WhenSolved = "Every query finds its orders, and the busiest node's load is within its budget. The huge "
+            + "tenant pays for that with a query that asks several nodes.",
     };
 
     private static Finding Judge(Design design)
@@ -98,8 +99,10 @@ internal static class HugeTenant
     private static string DescribePeak(TenantPlacement day, Budget peak)
     {
         var (key, count) = day.Orders.CountBy(stored => stored.Key).MaxBy(each => each.Value);
+        var keyPercent = Math.Round(100.0 * count / day.Orders.Count);
+        var collision = keyPercent <= peak.Limit ? " That alone would fit, but several keys hash to one node." : "";
         return $"On the {day.Workload.Name}, the busiest node takes {peak.Format(peak.Value)} of the orders. "
-            + $"The busiest key, “{key}”, has {(double)count / day.Orders.Count:0%} of that day's orders.";
+            + $"The busiest key, “{key}”, has {peak.Format(keyPercent)} of that day's orders.{collision}";
     }
 
     private static string DescribeFanOut(List<TenantPlacement> days, Budget fanOut)

@@ -26,6 +26,7 @@ public sealed class ScenarioExerciseTests
         ["only Never"] = new Sale { Rules = [TwoConfirmed, TwoParcels, WrongRefusal] }.Run,
         ["no count of parcels"] = new Sale { Rules = [TwoConfirmed, WrongRefusal, Delivery] }.Run,
         ["ten seconds"] = new Sale { Finish = sim => sim.RunFor(10.Seconds) }.Run,
+        ["thirty seconds"] = new Sale { Finish = sim => sim.RunFor(30.Seconds) }.Run,
         ["Ann always wins"] = With((sim, parcels) => sim.Eventually("Ann wins", () => parcels.Contains("Ann"))),
         ["confirmation first"] = With((sim, parcels) =>
             sim.Never("an early parcel", () => parcels.Count > sim.Clients.Count(IsConfirmed))),
@@ -88,6 +89,7 @@ public sealed class ScenarioExerciseTests
     [Theory]
     [InlineData("no rule", "Doubt: The scenario has no rule")]
     [InlineData("short, without a goal", "Doubt: A run of 5 s is too short")]
+    [InlineData("thirty seconds", "The search doubts your scenario")]
     [InlineData("no user", "has no user")]
     [InlineData("no run", "never runs")]
     [InlineData("endless user", "Cy hasn't finished")]

@@ -25,6 +25,7 @@ public sealed class HugeTenantTests() : AnswerTests<Func<KeyDesign>>(Chapter10.O
     [
         ("On the sale day, the busiest node takes … “7#0”", () => Salt(pieces: 1)),
         ("On the sale day … “7/102”", () => Salt(pieces: 1, spell: (tenant, day, _) => $"{tenant}/{day}")),
+        ("several keys hash to one node", () => Salt(pieces: 4)),
         ("takes 100% of the orders", () => ((_, _, _, _) => "all", (_, _) => ["all"])),
         ("On the wholesale day", () => Salt(pieces: 80, choose: (customer, _) => customer)),
         ("On the normal day … “0”", () => Salt(pieces: 80, spell: (_, _, piece) => $"{piece}")),
