@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Usage: run.sh [COMMIT]
-# Times the README's test command in fresh clones of a baseline (default: 88bc5118) and of the current commit.
+# Times the README's test command in fresh clones of a baseline (default: 878e7b8f) and of the current commit.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
 work=$(mktemp -d)
@@ -21,7 +21,7 @@ measure() (
     echo "$SECONDS"
 )
 
-baseline=$(measure "${1:-88bc5118}")
+baseline=$(measure "${1:-878e7b8f}")
 current=$(measure HEAD)
 awk -v before="$baseline" -v now="$current" \
     'BEGIN { printf "Baseline %d s, current %d s, ratio %.2f\n", before, now, now / before }'

@@ -35,7 +35,7 @@ internal static class ChallengeCosts
         }
     }
 
-    /// <summary>Prints each repair's CPU time in the browser, and its ratio to the slowest challenge's.</summary>
+    /// <summary>Prints each design check's CPU time in the browser, and its ratio to the slowest challenge's.</summary>
     /// <param name="chromium">The browser's executable.</param>
     /// <param name="notebooks">The solutions of chapters and of at least one challenge.</param>
     public static async Task PrintRepairsAsync(string chromium, string[] notebooks)
@@ -53,7 +53,7 @@ internal static class ChallengeCosts
             Console.WriteLine($"| {stage.Name} | {seconds:F2} | |");
         }
 
-        foreach (var repair in checks.Where(check => check.IsRepair))
+        foreach (var repair in checks.Where(check => check.JudgesADesign))
         {
             var (_, seconds) = await browser.TimeOnFreshPageAsync(repair);
             Console.WriteLine($"| {repair.Name} | {seconds:F2} | {seconds / slowest:F2} |");

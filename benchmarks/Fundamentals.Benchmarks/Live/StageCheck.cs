@@ -9,9 +9,14 @@ namespace Fundamentals.Benchmarks.Live;
 /// <param name="Prerequisites">The setup cell and the declarations above the check, without any earlier check.</param>
 internal sealed partial record StageCheck(string Name, string Code, IReadOnlyList<string> Prerequisites)
 {
+    private static readonly string[] OtherDesignChecks =
+        ["Chapter03.ChooseWhoWaits", "Chapter10.OneHugeTenant", "Chapter18.WriteScenario"];
+
     public bool IsChallenge => Name.StartsWith("Challenge", StringComparison.Ordinal);
 
     public bool IsRepair => !IsChallenge && Name.Contains(".Repair", StringComparison.Ordinal);
+
+    public bool JudgesADesign => IsRepair || OtherDesignChecks.Contains(Name);
 
     [GeneratedRegex(@"^(?<stage>\w+\.\w+)\.Check\(", RegexOptions.Multiline | RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex Check { get; }
@@ -28,7 +33,8 @@ internal sealed partial record StageCheck(string Name, string Code, IReadOnlyLis
         {
             var check = Check.Match(cell.Source);
             var before = check.Success ? cell.Source[..check.Index] : cell.Source;
-            if (check.Success ? !string.IsNullOrWhiteSpace(before) : Declaration.IsMatch(before))
+            var declaresSomething = cell.Outputs.IsEmpty || Declaration.IsMatch(before);
+            if (check.Success ? !string.IsNullOrWhiteSpace(before) : declaresSomething)
                 prerequisites.Add(before);
             if (check.Success)
                 checks.Add(new StageCheck(check.Groups["stage"].Value, cell.Source[check.Index..], [.. prerequisites]));
