@@ -1,4 +1,5 @@
 using Fundamentals.Cli.Running;
+using Fundamentals.Notebooks.Controls;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 
@@ -23,7 +24,8 @@ internal static class WorkspaceVerification
     /// <summary>Describes how a cell's saved text differs from a rerun's, or returns null if it doesn't.</summary>
     public static string? FirstDifference(Cell saved, Cell now)
     {
-        if (saved.Outputs.IsEmpty || saved.HasTag(OutputComparison.VariesTag) || ShowsProgress(saved))
+        var mayVary = saved.HasTag(OutputComparison.VariesTag) || ShowsProgress(saved) || HasControls(saved);
+        if (saved.Outputs.IsEmpty || mayVary)
             return null;
         var (before, after) = (TextOf(saved), TextOf(now));
         return saved.HasTag(OutputComparison.MeasuresTag)
@@ -34,6 +36,10 @@ internal static class WorkspaceVerification
     // A rerun doesn't see the exercises that the learner solved earlier.
     private static bool ShowsProgress(Cell cell) =>
         cell.Source.TrimEnd().EndsWith(".Progress", StringComparison.Ordinal);
+
+    // The learner may have moved them, and Jupyter saves its widgets beside the result.
+    private static bool HasControls(Cell cell) =>
+        cell.Outputs.OfType<DisplayOutput>().Any(display => display.Data.Data.ContainsKey(ControlBundle.MimeType));
 
     // Warnings and tracebacks are left out, because they depend on which cells ran before.
     private static string TextOf(Cell cell) => string.Concat(cell.Outputs.Select(output => output switch

@@ -32,6 +32,17 @@ public sealed class WorkspaceVerificationTests
         "saved: TimeoutException",
         WorkspaceVerification.FirstDifference(Code(new ErrorOutput("TimeoutException", "", [])), Code(Printed("ok"))));
 
+    [Fact]
+    public void FirstDifference_ControlSavedAtAnotherSetting_IsNone()
+    {
+        const string controls = "application/vnd.fundamentals.controls+json";
+
+        Assert.Null(WorkspaceVerification.FirstDifference(Code(Control("W = 2")), Code(Control("W = 1"))));
+
+        static DisplayOutput Control(string text) =>
+            new(MimeBundle.From([new(controls, "{}"), new(MimeBundle.PlainText, text)]));
+    }
+
     [Theory]
     [InlineData("Run()", "", "2 solved", true)]
     [InlineData("Chapter00.Progress\n", "", "2 solved", false)]
