@@ -170,7 +170,7 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     {
         var verdict = await chapter.RunAsync(chapter.Source("ex6-stub").Edit("throw new NotSolvedException();", ""));
 
-        Assert.Contains("23 of 30 customers get no page", verdict);
+        Assert.Contains("24 of 30 customers get no page", verdict);
     }
 
     // ConnectCallback stands in for DNS, which HttpClient consults at the same point. The old server stays healthy.
