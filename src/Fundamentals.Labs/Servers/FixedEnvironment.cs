@@ -1,4 +1,5 @@
 using System.Diagnostics;
+using System.Runtime.InteropServices;
 
 namespace Fundamentals.Labs;
 
@@ -22,8 +23,9 @@ internal static class FixedEnvironment
         // On Linux, Java needs UTF-8 to open a path that isn't ASCII.
         start.Environment["LC_ALL"] = OperatingSystem.IsLinux() ? "C.UTF-8" : "C";
 
-        // etcd 3.4 asks for this on arm64, and it has no effect elsewhere.
-        start.Environment["ETCD_UNSUPPORTED_ARCH"] = "arm64";
+        // etcd 3.4 needs this on arm64. Elsewhere it logs a warning, which would look like a failed start's reason.
+        if (RuntimeInformation.OSArchitecture == Architecture.Arm64)
+            start.Environment["ETCD_UNSUPPORTED_ARCH"] = "arm64";
     }
 
     /// <summary>Starts a tool in this environment, with its output and errors redirected.</summary>
