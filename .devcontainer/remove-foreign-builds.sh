@@ -6,8 +6,8 @@ shopt -s nullglob
 cd "$(dirname "$0")/.."
 
 outputs=(artifacts/{bin,obj})
-# A workspace can have any name.
-for manifest in ./*/.fundamentals/workspace.json; do
+# A workspace can have any name, and can be inside another folder.
+for manifest in ./{*,*/*}/.fundamentals/workspace.json; do
     for project in "${manifest%/.fundamentals/*}"/shop/*/*.csproj; do
         outputs+=("$(dirname "$project")"/{bin,obj})
     done

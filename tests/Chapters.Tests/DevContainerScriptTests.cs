@@ -20,13 +20,14 @@ public sealed class DevContainerScriptTests : IDisposable
     private static readonly string[] BuildOutput =
     [
         "artifacts/bin/Fundamentals.Cli/Cli.dll", "artifacts/obj/Fundamentals.Cli/Cli.dll",
-        "my work/shop/Shop/bin/Shop.dll", "my work/shop/Shop/obj/Shop.dll",
+        "my work/shop/Shop/bin/Shop.dll", "my work/shop/Shop/obj/Shop.dll", "team/ann/shop/Shop/obj/Shop.dll",
     ];
 
     private static readonly string[] ReadersFiles =
     [
         "my work/.fundamentals/workspace.json", "my work/shop/Shop/Shop.csproj", "my work/shop/Shop/shop.db",
         "my work/shop/notes/bin/script.sh", "my work/bin/script.sh", "artifacts/packages/Fundamentals.nupkg",
+        "team/ann/.fundamentals/workspace.json", "team/ann/shop/Shop/Shop.csproj",
     ];
 
     private readonly ScriptSandbox _container = new(".devcontainer");
