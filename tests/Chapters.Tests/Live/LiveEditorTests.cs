@@ -31,6 +31,10 @@ public sealed class LiveEditorTests(LiveEngine engine)
         await Expect(page.Locator(Suggestion)).ToHaveTextAsync(["zebraAbove"]);
         await Expect(page.Locator(".cm-completionInfo")).ToHaveTextAsync("List<int> zebraAbove");
 
+        // If it lost the focus instead, the editor would close the list on a timer, which could close the next one.
+        await page.Keyboard.PressAsync("Escape");
+        await Expect(page.Locator(Suggestion)).ToHaveCountAsync(0);
+
         // Trimming must keep the attribute that hides a retired type.
         await EditAsync(page, 3, "Ring");
         await page.Keyboard.PressAsync("Control+Space");
