@@ -33,7 +33,7 @@ internal static class DeliveryJob
     {
         Original = (LockServer, Worker, Database),
         Scenario = RunOrders,
-        Measure = (design, watch) => new OverlappingHolders(run => BuildDepot(run, design), watch).Measure(),
+        Measure = StageOverlaps,
         Promise = Promise,
         WhenSolved = "A lease can only make overlaps rare. The service that stores the data has to make them "
             + "harmless.",
@@ -76,6 +76,16 @@ internal static class DeliveryJob
     {
         shoppers.SetLatency(10.Milliseconds);
         return new(shoppers, design.LockServer, design.Worker, design.Database);
+    }
+
+    // Two orders on one worker overlap too, which matters if that worker keeps only one token.
+    private static Measurement StageOverlaps(Design design, Action<Simulation> watch)
+    {
+        var onTwoWorkers = Stage(bobsWorker: 1);
+        return onTwoWorkers.Shortfall is null ? Stage(bobsWorker: 0) : onTwoWorkers;
+
+        Measurement Stage(int bobsWorker) =>
+            new OverlappingHolders(run => BuildDepot(run, design), watch, bobsWorker).Measure();
     }
 
     private static void RunOrders(Shoppers shoppers, Design design)

@@ -8,12 +8,13 @@ using static Fundamentals.Exercises.DeliveryDepot;
 namespace Fundamentals.Exercises;
 
 /// <summary>
-/// Stalls the first worker at each of its steps, until just after each of the second worker's database calls. The
-/// search rarely hits those few milliseconds, and a fence that goes up too late fails only there.
+/// Stalls Ann's order at each of its steps, until just after each of the database calls for Bob's. The search
+/// rarely hits those few milliseconds, and a fence that goes up too late fails only there.
 /// </summary>
 /// <param name="build">Adds the design's nodes and rules to a run.</param>
 /// <param name="watch">Tells the check about each new simulation.</param>
-internal sealed class OverlappingHolders(Func<Shoppers, DeliveryDepot> build, Action<Simulation> watch)
+/// <param name="bobsWorker">The index of the worker that Bob tries first. Ann's is 0.</param>
+internal sealed class OverlappingHolders(Func<Shoppers, DeliveryDepot> build, Action<Simulation> watch, int bobsWorker)
 {
     // A design that polls has any number of steps.
     private const int MaxSteps = 8;
@@ -22,6 +23,8 @@ internal sealed class OverlappingHolders(Func<Shoppers, DeliveryDepot> build, Ac
     private static readonly TimeSpan FastLatency = 2.Milliseconds;
 
     private static string Stalled => Workers[0];
+
+    private bool SharesWorker => Workers[bobsWorker] == Stalled;
 
     public Measurement Measure()
     {
@@ -63,10 +66,11 @@ internal sealed class OverlappingHolders(Func<Shoppers, DeliveryDepot> build, Ac
         ? $"{step.Fault} at {Words.Time(step.At)}, for {Words.Time(length)}"
         : $"{step.Fault}";
 
-    // The longest stall shows when the second worker gets its turn, whatever the lease's length.
+    // The longest stall shows when Bob's order gets its turn, whatever the lease's length.
     private IEnumerable<FaultSchedule> ListOverlaps(Stall stall) =>
         Play(new(stall.Lasting(Shoppers.Outage)), watch).Simulation.Trace.DeliveriesTo(DatabaseName)
-            .Where(call => call.Message!.From != Stalled && call.At > stall.Start)
+            .Where(call => SharesWorker || call.Message!.From != Stalled)
+            .Where(call => call.At > stall.Start)
             .Select(call => call.At + Moment - stall.Start)
             .Where(length => length <= Shoppers.Outage)
             .Take(MaxSteps)
@@ -86,7 +90,7 @@ internal sealed class OverlappingHolders(Func<Shoppers, DeliveryDepot> build, Ac
 
         // If Ann tried again sooner, her retry could take the second lease instead of Bob's order.
         sim.AddUser("Ann", ann => depot.Order(ann, "lamp", firstWorker: 0, waitFor: Shoppers.Outage));
-        sim.AddUser("Bob", after: DeliveryJob.AfterFirstLease, bob => depot.Order(bob, "book", firstWorker: 1));
+        sim.AddUser("Bob", after: DeliveryJob.AfterFirstLease, bob => depot.Order(bob, "book", bobsWorker));
         shoppers.Run(DeliveryJob.Aftermath);
         return shoppers;
     }

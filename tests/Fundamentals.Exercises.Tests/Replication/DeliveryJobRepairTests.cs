@@ -32,6 +32,7 @@ public sealed class DeliveryJobRepairTests() : RepairTests<JobDesign>(Chapter06.
         ["fencing only saves, with a longer lease"] = (Disappears, (Lock(seconds: 10), Worker(), Fence(KeepToken))),
         ["a load that lowers the fence"] = (Disappears, (Lock(), Worker(), Fence((_, token) => token))),
         ["only the last loader may save"] = (Disappears, (Lock(), Worker(), TrustTheLastLoad)),
+        ["one token for a worker's requests"] = (Disappears, (Lock(), ShareOneToken, Fence(Math.Max))),
         ["the database asks the lock"] = (Disappears, (Lock(), Worker(), AskTheLock)),
         ["ignoring a refusal"] = (Unlisted, (Lock(), Worker(ignoresRefusal: true), Fence(Math.Max))),
         ["ignoring a refusal, with a longer lease"] =
@@ -108,6 +109,19 @@ public sealed class DeliveryJobRepairTests() : RepairTests<JobDesign>(Chapter06.
             var isSaved = await app.Call<bool>("database", new Save([.. orders.Union([order])], token, orders.Length));
             return isSaved || ignoresRefusal;
         });
+
+    private static void ShareOneToken(Service app)
+    {
+        var token = 0;
+        app.Map(async (string order) =>
+        {
+            token = await app.Call<int>("lock", "acquire");
+            if (token == 0)
+                return false;
+            var orders = await app.Call<string[]>("database", new Load(token));
+            return await app.Call<bool>("database", new Save([.. orders.Union([order])], token, orders.Length));
+        });
+    }
 
     private static void Forward(Service app) => app.Map(async (string order) =>
     {
