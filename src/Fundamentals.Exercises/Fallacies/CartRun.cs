@@ -45,12 +45,7 @@ internal sealed class CartRun
 
     public static CartRun Play(Action<Service> design, CatalogMove move, Action<Simulation> watch)
     {
-        var run = new CartRun(design, move);
-        watch(run._sim);
-        run.AddServices();
-        for (var index = 0; index < Customers; index++)
-            run.AddCustomer(index);
-        run._sim.At(move.Latest, run.ReplaceServer);
+        var run = Prepare(design, move, watch);
         run._sim.Run();
         return run;
     }
@@ -61,10 +56,12 @@ internal sealed class CartRun
         .Select(sent => (long)MessageSize.Of(sent.Message!.Body))
         .ToList();
 
-    /// <summary>Plays this run again with a log, which marks a visit.</summary>
+    /// <summary>Plays this run again with a log, which marks a visit and ends with it.</summary>
     public LoggedRun Replay(CartVisit visit, Action<Simulation> watch) => new(watch, record =>
     {
-        var trace = Play(_design, Move, record)._sim.Trace;
+        var sim = Prepare(_design, Move, record)._sim;
+        sim.RunUntil(visit.End);
+        var trace = sim.Trace;
         var request = trace.SendsFrom(visit.Customer).FirstOrDefault();
         var response = trace.DeliveriesTo(visit.Customer).FirstOrDefault();
         var calls = trace.CausesOf(response)
@@ -80,6 +77,17 @@ internal sealed class CartRun
         // The shortfall already says what was expected and what happened.
         return Evidence.HarmOf(sentence: "", marks);
     });
+
+    private static CartRun Prepare(Action<Service> design, CatalogMove move, Action<Simulation> watch)
+    {
+        var run = new CartRun(design, move);
+        watch(run._sim);
+        run.AddServices();
+        for (var index = 0; index < Customers; index++)
+            run.AddCustomer(index);
+        run._sim.At(move.Latest, run.ReplaceServer);
+        return run;
+    }
 
     private static string Describe(CartVisit visit) => visit switch
     {

@@ -101,6 +101,15 @@ public sealed class CartPageTests
         Assert.Matches("to catalog-58.*The page waits for this call", $"{result}");
     }
 
+    [Fact]
+    public void Check_AWrongPageBeforeTheMove_LeavesTheMoveOutOfTheLog()
+    {
+        var result = Check(new CartDesign { CachesPrices = true }.Start);
+
+        Assert.Contains("This page is wrong", $"{result}");
+        Assert.DoesNotContain("a fault starts", $"{result}");
+    }
+
     [Theory]
     [InlineData(3)]
     [InlineData(4)]
