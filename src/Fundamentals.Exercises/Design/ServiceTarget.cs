@@ -5,8 +5,6 @@ namespace Fundamentals.Exercises;
 /// <summary>What an exercise asks of a service in one incident. The figures are means over five seeds.</summary>
 internal sealed record ServiceTarget(ShopService Service, Never Invariants, ShopIncident Incident, double Availability)
 {
-    private const string Formerly = "An earlier version of this check could miss that, because ";
-
     public int FirstSeed { get; init; } = 1701;
 
     public double? MaxP99Ms { get; init; }
@@ -27,16 +25,14 @@ internal sealed record ServiceTarget(ShopService Service, Never Invariants, Shop
             (Never.ReadStale, _) => "Caches, local replicas and queued writes all allow stale reads.",
             (Never.ChargeWithoutRecord, _) when !design.RecordFirst =>
                 "The card is charged before anything durable says so, and then nothing can finish the order."
-                + (design.HasQueue ? $" A crash can come before the queue has it. {Formerly}no server ever crashed." : ""),
+                + (design.HasQueue ? " A crash can come before the queue has it." : ""),
             (Never.LoseWriteInDisaster or Never.ChargeWithoutRecord, not (ReplicationMode.Raft or ReplicationMode.SyncFailover))
                 when run.Incident == ShopIncident.RegionLoss =>
-                $"The write was confirmed while only Frankfurt had it. {Formerly}no region was ever lost.",
+                "The write was confirmed while only Frankfurt had it.",
             (Never.LoseWriteInDisaster, _) when run.Service != ShopService.Stock =>
-                $"It was waiting in Frankfurt's queue, which was destroyed too. {Formerly}a queue could never fail.",
-            (_, ReplicationMode.AsyncFailover) => "A failover discards the old primary's unreplicated writes."
-                + (run.Service == ShopService.Feed ? $" {Formerly}it tried no partition." : ""),
-            (_, ReplicationMode.MultiLeader) => "Last-writer-wins discards one of two concurrent writes."
-                + (run.Service == ShopService.Feed ? $" {Formerly}it tried no partition." : ""),
+                "It was waiting in Frankfurt's queue, which was destroyed too.",
+            (_, ReplicationMode.AsyncFailover) => "A failover discards the old primary's unreplicated writes.",
+            (_, ReplicationMode.MultiLeader) => "Last-writer-wins discards one of two concurrent writes.",
             (Never.Oversell, ReplicationMode.Crdt) =>
                 "A CRDT keeps every write, but two regions can each sell the last unit.",
             _ when design.HasQueue && run.Service == ShopService.Stock =>

@@ -85,7 +85,7 @@ internal sealed class ScenarioExamination(ScenarioExercise exercise, Action<Simu
         {
             var search = Search(version);
             if (search.Failure is null)
-                return ReportMiss(version, search);
+                return Report("Your scenario passes the sound versions, but misses a broken one", version, search);
             catches.Add($"A version that {version.Description}:\n  {search.Failure}");
         }
 
@@ -105,10 +105,6 @@ internal sealed class ScenarioExamination(ScenarioExercise exercise, Action<Simu
             Got = string.Join('\n', catches),
         };
     }
-
-    private CheckResult ReportMiss(SignedCopyShop version, FaultSearch search) => search.Doubts.All(IsAboutConstantGoal)
-        ? Report("Your scenario passes the sound versions, but also a broken one", version, search)
-        : Report("The search doubts your scenario, and doesn't fail a broken version", version, search);
 
     private CheckResult ReportFalseAlarm(SignedCopyShop version, FaultSearch search) =>
         Report("False alarm: your scenario fails a sound version", version, search) with

@@ -55,7 +55,7 @@ public sealed class FeedDesignTests() : AnswerTests<Func<ServiceDesign>>(Chapter
         ("take too long … nothing limits … ColdCache", () => Solution with { MaxInFlight = null }),
         ("take too long … backoff short", () => Solution with { MaxInFlight = 50 }),
         ("costs too much", () => Solution with { Fallback = FallbackMode.QueueWrites }),
-        ("A failover discards … An earlier version", () => Solution with { Replication = AsyncFailover }),
+        ("A failover discards", () => Solution with { Replication = AsyncFailover }),
         ("Last-writer-wins discards", () => Solution with { Replication = MultiLeader }),
         ("Every read depends", () => Solution with { Replication = SingleRegion, Reads = ReadFrom.Leader }),
     ];
@@ -75,7 +75,7 @@ public sealed class PaymentsDesignTests() : AnswerTests<Func<ServiceDesign>>(Cha
     [
         ("the provider needs a way to tell", () => Solution with { IdempotencyKey = false }),
         ("before anything durable says so", () => Solution with { RecordFirst = false }),
-        ("An earlier version … no server ever crashed", () => Queued with { Replication = Crdt, RecordFirst = false }),
+        ("before the queue has it", () => Queued with { Replication = Crdt, RecordFirst = false }),
         ("only Frankfurt had it … RegionLoss", () => Solution with { Replication = Crdt }),
         ("Frankfurt's queue … RegionLoss", () => Queued),
         ("A failover discards … ServerCrashes", () => Solution with { Replication = AsyncFailover }),
@@ -97,7 +97,7 @@ public sealed class WholeShopTests() : AnswerTests<Func<ShopDesign>>(Chapter17.W
     protected override Replies WrongAnswers =>
     [
         ("Feed: the design is null", () => Solution with { Feed = null! }),
-        ("Stock is unsafe … An earlier version … no region was ever lost", () => Solution with { Stock = ShopDesign.OneRegion.Stock }),
+        ("Stock is unsafe … only Frankfurt had it", () => Solution with { Stock = ShopDesign.OneRegion.Stock }),
         ("Stock is unsafe", () => ShopDesign.AllLocal),
         ("Carts are too slow", () => ShopDesign.AllRaft),
         ("Too many requests fail", () => Solution with { Stock = ShopDesign.AllRaft.Stock, Payments = ShopDesign.AllRaft.Payments }),

@@ -89,7 +89,7 @@ public sealed class ScenarioExerciseTests
     [Theory]
     [InlineData("no rule", "Doubt: The scenario has no rule")]
     [InlineData("short, without a goal", "Doubt: A run of 5 s is too short")]
-    [InlineData("thirty seconds", "The search doubts your scenario")]
+    [InlineData("thirty seconds", "Doubt: A run of 30 s is too short")]
     [InlineData("no user", "has no user")]
     [InlineData("no run", "never runs")]
     [InlineData("endless user", "Cy hasn't finished")]
