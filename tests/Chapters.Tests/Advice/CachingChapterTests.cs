@@ -169,6 +169,23 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
             $"{writer.IsServed}, {reader.Result}"
             """));
 
+    [Theory]
+    [InlineData("VersionedServer")]
+    [InlineData("SharedVersionServer")]
+    public async Task VersionedKey_WhenACommitLandsAfterItsTimeout_IsStaleUntilTheTtl(string server) =>
+        Assert.Equal("sees 20 EUR, sees 25 EUR", await chapter.RunAsync($$"""
+            var late = CreateShop();
+            late.AddService("Redis", Redis);
+            late.AddService("Server", {{server}});
+            late.Faults.Begin(Fault.DelayMessage("Server", "Database", 3.Seconds));
+            late.AddUser("Maya", maya => ChangePrice(maya, euros: 25));
+            late.AddUser("Bob", after: 2.Seconds, bob => OpenPage(bob));
+            var beforeTtl = late.AddUser("Ann", after: 4.Minutes, ann => OpenPage(ann));
+            var afterTtl = late.AddUser("Cy", after: 6.Minutes, cy => OpenPage(cy));
+            late.Run();
+            $"{beforeTtl.Result}, {afterTtl.Result}"
+            """));
+
     [Fact]
     public async Task Race_AtAnyTiming_IsStaleOnlyIfMayaFinishesBetweenTheReadAndTheFill() =>
         Assert.Equal("50 60 70 80", await chapter.RunAsync("""

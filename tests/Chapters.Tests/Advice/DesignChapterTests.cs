@@ -108,6 +108,14 @@ public sealed class DesignChapterTests(DesignChapterTests.Chapter chapter) : ICl
     }
 
     [Fact]
+    public async Task CancelingShop_WithoutTheMinimumAge_IsStillSafe()
+    {
+        var shop = Edit("search-fixed", "2.Seconds", "0.Seconds").Split("Console.")[0];
+
+        Assert.Equal("none", await SearchAsync(shop, "CancelingShop, TwoStepProvider"));
+    }
+
+    [Fact]
     public async Task CancelingShop_WithoutCreatingThePayment_NeverGetsAFinalStatus()
     {
         var shop = Edit("search-fixed", "await shop.Call(\"Provider\", \"create\");", "").Split("Console.")[0];
