@@ -163,8 +163,8 @@ public sealed class RunLogInCellsTests(SessionWithTheCourse course) : IClassFixt
     [Theory]
     [InlineData("db.Map((string key) => none.Add(key));", "NullReferenceException")]
     [InlineData("db.OnStart(() => new Dictionary<int, int>()[1]);", "KeyNotFoundException")]
-    [InlineData("db.Every(1.Milliseconds, () => new Queue<int>().Dequeue());", "InvalidOperationException")]
-    [InlineData("db.Every(1.Milliseconds, () => { foreach (var x in two) two.Add(x); });", "InvalidOperationException")]
+    [InlineData("db.Every(50.Milliseconds, () => new Queue<int>().Dequeue());", "InvalidOperationException")]
+    [InlineData("db.Every(50.Milliseconds, () => { foreach (var x in two) two.Add(x); });", "InvalidOperationException")]
     [InlineData("none.Clear();", "NullReferenceException")]
     public async Task Repair_WithASlip_LeadsWithItsNodeTypeAndLine(string slip, string type)
     {
