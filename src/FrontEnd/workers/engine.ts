@@ -39,6 +39,7 @@ const callbacks = {
 
 async function start(progress: string | null): Promise<Session> {
   const files = await downloadLibraries((loaded, total) => send({ type: "loading", loaded, total }));
+  // Larger jiterpreter limits, a larger GC nursery and withInterpreterPgo make no measurable difference.
   const runtime = await dotnet
     .withModuleConfig({ onAbort: fail, onExit: (code) => fail(`The .NET runtime exited (${code}).`) })
     .withResourceLoader((_, name) => files.has(name) ? Promise.resolve(responseOf(name, files.get(name)!)) : null)

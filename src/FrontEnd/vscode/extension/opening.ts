@@ -133,7 +133,8 @@ async function fold(editor: vscode.NotebookEditor, resumeAt: Place | undefined):
   editor.selection = destinations.has(notebook) ? new vscode.NotebookRange(destinations.get(notebook)!, destinations.get(notebook)! + 1) : selection;
 }
 
-// VS Code remembers each notebook's kernel, so a reader who then picks another one keeps it.
+// VS Code doesn't select a preferred kernel while the Jupyter extension is installed.
+// It remembers each notebook's kernel, so a reader who then picks another one keeps it.
 async function selectOnce(context: vscode.ExtensionContext, editor: vscode.NotebookEditor, id: string): Promise<void> {
   const key = `selected ${editor.notebook.uri.toString()}`;
   if (context.workspaceState.get(key)) return;

@@ -43,6 +43,7 @@ export function answerPanels(runnerOf: (notebook: vscode.NotebookDocument) => Ru
   return vscode.Disposable.from(edits, requests);
 }
 
+/** Finds a panel that was loaded from the file. A renderer isn't told an output's cell, so it sends a hash. */
 function findPanel(notebook: vscode.NotebookDocument, wanted: string): PanelKey | undefined {
   for (const cell of codeCells(notebook)) {
     const panels = cell.outputs.flatMap(({ items }) => items).filter(({ mime }) => mime === CONTROLS_MIME_TYPE);

@@ -2,7 +2,10 @@
 import * as vscode from "vscode";
 import { isOurs, NOTEBOOK_TYPE, rangeOf } from "./cells";
 
-/** If a cell's run asked for trust, its request follows the grant. Closing its tab before then would lose it. */
+/**
+ * If a cell's run asked for trust, its request follows the grant. Closing its tab before then would lose it.
+ * The cost is that a guess made during this wait doesn't scroll to its result.
+ */
 const AWAIT_RUN_MS = 4000;
 
 let isDrawn = vscode.workspace.isTrusted;

@@ -21,6 +21,7 @@ const PROMPTS: Record<string, string> = { "Predict.": "prompt predict", "Change 
 
 /** What LearnerNotebook.cs puts under the title, for a reader without this extension. */
 const SETUP_NOTE = /<p><span class="editor-only"><strong>Using VS Code\?.*?<\/p>/;
+/** In Restricted Mode, VS Code strips our elements from Markdown, so the text has no buttons. */
 const TRUST_NOTE = `<blockquote><p><strong>VS Code is in Restricted Mode, so nothing runs yet.</strong> Click the triangle
   beside the first code cell below, and then <strong>Trust Folder &amp; Continue</strong>.</p></blockquote>`;
 
@@ -56,7 +57,7 @@ class CourseText extends HTMLElement {
 
   #setUp({ picks, help }: TextState, sheet: CSSStyleSheet): void {
     this.#isSetUp = true;
-    // VS Code has put its colors for code there.
+    // Each Markdown cell has its own shadow root, where VS Code has already put its colors for code.
     const root = this.getRootNode() as ShadowRoot;
     if (!root.adoptedStyleSheets.includes(sheet)) root.adoptedStyleSheets = [...root.adoptedStyleSheets, sheet];
     for (const lead of this.querySelectorAll("p > strong:first-child")) {
