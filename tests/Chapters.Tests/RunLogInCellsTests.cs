@@ -163,8 +163,8 @@ public sealed class RunLogInCellsTests(SessionWithTheCourse course) : IClassFixt
     [Theory]
     [InlineData("db.Map((string key) => none.Add(key));", "NullReferenceException")]
     [InlineData("db.OnStart(() => new Dictionary<int, int>()[1]);", "KeyNotFoundException")]
-    [InlineData("db.Every(50.Milliseconds, () => new Queue<int>().Dequeue());", "InvalidOperationException")]
-    [InlineData("db.Every(50.Milliseconds, () => { foreach (var x in two) two.Add(x); });", "InvalidOperationException")]
+    [InlineData("db.Every(1.Milliseconds, () => new Queue<int>().Dequeue());", "InvalidOperationException")]
+    [InlineData("db.Every(1.Milliseconds, () => { foreach (var x in two) two.Add(x); });", "InvalidOperationException")]
     [InlineData("none.Clear();", "NullReferenceException")]
     public async Task Repair_WithASlip_LeadsWithItsNodeTypeAndLine(string slip, string type)
     {
@@ -176,6 +176,18 @@ public sealed class RunLogInCellsTests(SessionWithTheCourse course) : IClassFixt
 
         Assert.StartsWith($"ledger throws {type} in Ledger, line 3: ", verdict.Split('\n')[1]);
         Assert.Matches($@" 3 .*// .*throws {type}", verdict);
+    }
+
+    [Fact]
+    public async Task Repair_WithASlipAndABugThatNeedsAFault_ReportsTheSlipWithoutSearching()
+    {
+        var verdict = await CheckLedgerAsync("""
+            db.Every(1.Milliseconds, () => new Queue<int>().Dequeue());
+            db.Map((string key) => charges.Add(key));
+            """);
+
+        Assert.StartsWith("ledger throws InvalidOperationException in Ledger, line 2: ", verdict.Split('\n')[1]);
+        Assert.DoesNotContain("charged twice", verdict);
     }
 
     [Fact]

@@ -62,7 +62,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
         if (scenario is null)
             return null;
         _scenario = scenario;
-        ThrownError? firstError = null;
+        Simulation? story = null;
 
         // Some rules, such as "a good order is paid", apply only when nothing fails.
         for (var seed = 1UL; seed <= CalmSeeds; seed++)
@@ -71,7 +71,7 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
             if (seed == 1 && variables.Changed is { } name)
                 return RejectShared(name);
             if (seed == 1)
-                firstError = run?.Simulation.Trace.FirstError;
+                story = run?.Simulation;
             if (run is { Simulation.Violation: null })
                 continue;
 
@@ -83,12 +83,14 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
 
         try
         {
+            // The search would report such code only after a pass, and a job that keeps throwing makes it very slow.
+            ModelChecks.RequireNoBrokenCode(story!);
             return Search(design) is { } failed ? Explain(failed.Seed, failed.Faults) : null;
         }
         catch (SimulationException slip)
-            when (firstError is not null && slip.InnerException is not (null or NotImplementedException))
+            when (story!.Trace.FirstError is not null && slip.InnerException is not (null or NotImplementedException))
         {
-            // The search rejects code that throws without a fault, even if no rule breaks.
+            // Code that throws without a fault is wrong, even if no rule breaks.
             return Explain(seed: 1, FaultSchedule.Empty);
         }
 

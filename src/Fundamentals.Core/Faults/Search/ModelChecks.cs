@@ -24,8 +24,15 @@ internal static class ModelChecks
         foreach (var client in calm.Clients)
             RequireActed(client, calm);
         foreach (var node in calm.Nodes.Where(node => node.Service is not null))
-        {
             RequireJobsStarted(node, calm);
+        RequireNoBrokenCode(calm);
+    }
+
+    /// <summary>Checks that no job always throws, and that no service has a slip such as a null reference.</summary>
+    public static void RequireNoBrokenCode(Simulation calm)
+    {
+        foreach (var node in calm.Nodes.Where(node => node.Service is not null))
+        {
             RequireJobsSucceeded(node);
             RequireNoSlip(node);
         }
