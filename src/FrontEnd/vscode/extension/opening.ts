@@ -1,6 +1,6 @@
 // Prepares one of the course's notebooks when it's opened: folds its scaffolding and selects our kernel.
 import * as vscode from "vscode";
-import { codeCells, headingsOf, isOurs, markersOf, rangeOf } from "./cells";
+import { codeCells, headingsOf, isInView, isOurs, markersOf, rangeOf } from "./cells";
 import { notebookTabs, redrawOnceTrusted, reopen } from "./reopening";
 import { findWorkspace } from "./workspace";
 
@@ -86,10 +86,14 @@ function restorePlace(editor: vscode.NotebookEditor, place: Place | undefined): 
   const hasOwnSelection = !isResuming && ![0, place?.selected].includes(editor.selection.start);
   const isLedElsewhere = destinations.delete(editor.notebook) || hasOwnSelection;
   if (!place || isLedElsewhere) return;
-  const { AtTop, InCenterIfOutsideViewport } = vscode.NotebookEditorRevealType;
   editor.selection = new vscode.NotebookRange(place.selected, place.selected + 1);
-  if (place.showsSelected) editor.revealRange(editor.selection, InCenterIfOutsideViewport);
-  else if (place.top !== editor.visibleRanges[0]?.start) editor.revealRange(new vscode.NotebookRange(place.top, place.top + 1), AtTop);
+  const isThere = place.showsSelected
+    ? isInView(editor, editor.notebook.cellAt(place.selected))
+    : place.top === editor.visibleRanges[0]?.start;
+  if (isThere) return;
+  // Anywhere below the top, the cells above would push it out of the window once they have been measured.
+  const index = place.showsSelected ? place.selected : place.top;
+  editor.revealRange(new vscode.NotebookRange(index, index + 1), vscode.NotebookEditorRevealType.AtTop);
 }
 
 /** Opens a notebook where the reader left it, or else at a cell. */
