@@ -272,7 +272,8 @@ public sealed class ExtensionTests
     {
         var (page, keys) = (window.Page, window.Page.Keyboard);
         await window.CommandAsync("Focus on Course View");
-        await window.Row("Start here, 0 of 1 solved").ClickAsync();
+        // The code command has copied the checkout's progress, so the row may have a tick.
+        await window.Row("00 Start here,").ClickAsync();
         await (await window.ScrollToAsync(window.Line("Simulation BuildShop"))).ClickAsync();
         await keys.PressAsync("Control+End");
         await keys.TypeAsync("\nnew Simulation(1).");
