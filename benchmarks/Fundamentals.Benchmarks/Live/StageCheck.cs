@@ -10,7 +10,7 @@ namespace Fundamentals.Benchmarks.Live;
 internal sealed partial record StageCheck(string Name, string Code, IReadOnlyList<string> Prerequisites)
 {
     private static readonly string[] OtherDesignChecks =
-        ["Chapter03.ChooseWhoWaits", "Chapter10.OneHugeTenant", "Chapter18.WriteScenario"];
+        ["Chapter03.ChooseWhoWaits", "Chapter07.ExpireTheLock", "Chapter10.OneHugeTenant", "Chapter18.WriteScenario"];
 
     public bool IsChallenge => Name.StartsWith("Challenge", StringComparison.Ordinal);
 

@@ -47,6 +47,8 @@ internal sealed class NativeEngine : IDisposable
             UseShellExecute = false,
             Environment =
             {
+                // Otherwise a passing check would tick its exercise for the checkout's reader.
+                ["FUNDAMENTALS_PROGRESS_FOLDER"] = Path.Combine(root, "artifacts"),
                 // Work in the background would be charged to whichever cell happened to be running.
                 ["DOTNET_TieredCompilation"] = "0",
                 ["DOTNET_gcConcurrent"] = "0",
