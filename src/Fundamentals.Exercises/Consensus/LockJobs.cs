@@ -132,10 +132,14 @@ internal sealed class LockJobs
         var denials = _sim.Trace.SendsTo(job)
             .Where(sent => sent.Id > wait.EventsAtStart && sent.Message!.Body is int and <= 0)
             .ToList();
-        return denials is not [var first, _, ..] ? null : HarmOf(
+
+        // A denial during a lease is correct.
+        var freeSince = _grants.Select(grant => grant.Expiry).DefaultIfEmpty().Max();
+        var needless = denials.FindAll(denial => denial.At >= freeSince);
+        return needless is not [var first, _, ..] ? null : HarmOf(
             $"After {Words.Time(_sim.Now - wait.Start)}, {job} still didn't have the lock. "
                 + $"It was denied {denials.Count} times.",
-            first.Mark($"{first.Node} denies {job} for the first time."));
+            first.Mark($"{first.Node} denies {job}, although no job has a lease."));
     }
 
     private HarmMark? Mark(Grant grant)
