@@ -17,9 +17,8 @@ internal static class BoxOffice
             + "Send given in every Transfer, also from office.Every, and merge it into received with Math.Max.")
     {
         Original = (Office, customer => new Buy(customer)),
-        Scenario = (shoppers, design) => new SeatSale(shoppers, design).Run(SeatSale.BothCities),
-        OtherScenario = (shoppers, design) => new SeatSale(shoppers, design).Run(SeatSale.OnlyParis),
-        StagedFaults = [SeatSale.Partition, SeatSale.LossAfterLastRequest],
+        Scenario = (shoppers, design) => new SeatSale(shoppers, design).Run(),
+        StagedFaults = SeatSale.StagedFaults,
         Promise = "exactly four customers get a ticket, and both cities can sell during a partition",
         WhenSolved = "Your shop sells every seat exactly once. During a partition, a city that has sold its share "
             + "still turns customers away, even if the other one has seats left.",

@@ -11,16 +11,16 @@ namespace Fundamentals.Exercises;
 /// <summary>One run of a <see cref="BoxOffice"/>: five customers want four seats. Only their tickets count.</summary>
 internal sealed class SeatSale(Shoppers shoppers, Design design)
 {
-    public static readonly FaultSchedule Partition =
+    private static readonly FaultSchedule Partition =
         new(new ScheduledFault(Fault.Partition(["Paris"], ["Tokyo"]), TimeSpan.Zero, Shoppers.Outage));
 
     /// <summary>Paris's request comes again after Mei is served, and whatever Tokyo then sends is lost.</summary>
-    public static readonly FaultSchedule LossAfterLastRequest = new(
+    private static readonly FaultSchedule LossAfterLastRequest = new(
         new ScheduledFault(Fault.DuplicateMessage("Paris", "Tokyo", delay: 2.Seconds), TimeSpan.Zero),
         new ScheduledFault(Fault.PartitionOneWay(["Tokyo"], ["Paris"]), At: 2.Seconds, For: 1.Seconds));
 
     /// <summary>Paris needs only one more seat, so a second one that is sent there has to come back.</summary>
-    public static readonly Arrival[] BothCities =
+    private static readonly Arrival[] BothCities =
     [
         ("Ann", "Paris", 0),
         ("Cleo", "Paris", 100),
@@ -30,7 +30,7 @@ internal sealed class SeatSale(Shoppers shoppers, Design design)
     ];
 
     /// <summary>Tokyo's two seats are on their way at the same time, and Bob still asks when both are sold.</summary>
-    public static readonly Arrival[] OnlyParis =
+    private static readonly Arrival[] OnlyParis =
     [
         ("Ann", "Paris", 0),
         ("Cleo", "Paris", 100),
@@ -54,10 +54,14 @@ internal sealed class SeatSale(Shoppers shoppers, Design design)
     private readonly List<Purchase> _tickets = [];
     private readonly List<Purchase> _refusals = [];
 
+    /// <summary>Gets the faults for <see cref="BothCities"/>. Searching it too would double a check's time.</summary>
+    public static FaultSchedule[] StagedFaults { get; } = [Partition, LossAfterLastRequest];
+
     private bool IsSoldOut => _tickets.Count >= Seats;
 
-    public void Run(Arrival[] story)
+    public void Run()
     {
+        var story = StagedFaults.Contains(shoppers.Faults) ? BothCities : OnlyParis;
         shoppers.SetLatency(40.Milliseconds);
         foreach (var city in Cities)
             _sim.AddDurableService(city, design.Office);

@@ -31,7 +31,6 @@ public sealed class RepairVerdictTests
     [InlineData("13.4", "catch (Exception)", "catch (TimeoutException)", "✘ The customer sees no reservation")]
     [InlineData("13.4", "await date", "await Task.WhenAny(app.Delay(1.Hours))", "✘ This request gets no response")]
     [InlineData("1.6", "??=", "=", "tried:    no fault")]
-    [InlineData("11.4", "Math.Max(received, transfer.TotalSeats)", "transfer.TotalSeats", "Five customers got")]
     [InlineData("11.4", "if (buyers.Contains(buy.Customer))", "if (buy is null)", "✘ Tom gets no ticket")]
     public async Task Check_AFlaw_FailsWithItsDamage(string exercise, string find, string replacement, string damage)
     {

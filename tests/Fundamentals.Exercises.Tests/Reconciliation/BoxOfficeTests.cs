@@ -36,10 +36,10 @@ public sealed class BoxOfficeTests() : RepairTests<Shop>(Chapter11.RepairBoxOffi
 
     private protected override Dictionary<string, string[]> Harms => new()
     {
-        [StartingBug] = ["3 of the 4 seats.*Tom and Bob in Tokyo", "Send Tokyo: Tom gets no ticket"],
-        ["fixed shares"] = ["3 of the 4 seats", "Send Tokyo: Mei gets no ticket"],
+        [StartingBug] = ["3 of the 4 seats.*Mei and .* in Paris", "Send Paris: Mei gets no ticket"],
+        ["fixed shares"] = ["2 of the 4 seats", "Send Paris: Mei gets no ticket"],
         ["all seats start in Paris"] = ["No customer in Tokyo", "Send Tokyo: Tom gets no ticket"],
-        ["taking it back"] = ["Five customers", "Send Tokyo: Bob gets the fifth ticket"],
+        ["taking it back"] = ["Five customers", "Send Paris: Tom gets the fifth ticket"],
     };
 
     /// <param name="addTransfers">Maps the receiving side of a transfer, and returns what gives a seat away.</param>
