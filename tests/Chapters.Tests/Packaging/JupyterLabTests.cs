@@ -161,7 +161,7 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
     {
         var challenge = NotebookDocument.Load(Book.PathOf("challenges/1-unique-ids.ipynb"));
         var cells = challenge.Cells.Where(cell => cell.Id is "setup" or "naive-node" or "naive-check").ToList();
-        var diagram = challenge.Cells.Single(cell => cell.Id == "birthday")
+        var diagram = challenge.Cells.Single(cell => cell.Id == "progress")
             .WithSource($"""new SystemDiagram("Ann & Bob").Service("shop", at: (0, 0)).Draw() // {remark}""");
         var run = await NotebookRunner.RunAsync(
             challenge.WithCells([.. cells, diagram]), new(), TestContext.Current.CancellationToken);
