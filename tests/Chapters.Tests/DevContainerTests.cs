@@ -20,6 +20,11 @@ public sealed class DevContainerTests(NewContainer container)
         Assert.Contains("Install Extension VSIX", await File.ReadAllTextAsync(Path.Combine(container.Repository, opened)));
     }
 
+    [Theory]
+    [MemberData(nameof(Book.FirstLab), MemberType = typeof(Book))]
+    [Trait("Runs", "InFull")]
+    public Task Setup_InACleanFolder_BuildsWhatALabNeeds(string lab) => LabTests.FindsWhatItsTextSaysAsync(container, lab);
+
     [Fact]
     [Trait("Runs", "InFull")]
     public async Task UpdateContent_WithTheSameSources_BuildsNothingAgain()

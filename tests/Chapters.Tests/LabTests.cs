@@ -5,20 +5,19 @@ using Fundamentals.Notebooks.Documents;
 namespace Chapters.Tests;
 
 /// <summary>The labs as a learner runs them, in Jupyter on the installed kernel: they start real systems, break them, and find what their text says.</summary>
-[Collection(NewContainer.Collection)]
 [Trait("Runs", "InCi")]
-public sealed class LabTests(NewContainer container)
+public sealed class LabTests(PrebuiltContainer container) : IClassFixture<PrebuiltContainer>
 {
     [Theory]
     [MemberData(nameof(Book.FirstLab), MemberType = typeof(Book))]
-    public Task Execute_FirstLab_FindsWhatItsTextSays(string lab) => FindsWhatItsTextSaysAsync(lab);
+    public Task Execute_FirstLab_FindsWhatItsTextSays(string lab) => FindsWhatItsTextSaysAsync(container, lab);
 
     [Theory]
     [MemberData(nameof(Book.OtherLabs), MemberType = typeof(Book))]
     [Trait("Runs", "InFull")]
-    public Task Execute_OtherLabs_FindWhatTheirTextSays(string lab) => FindsWhatItsTextSaysAsync(lab);
+    public Task Execute_OtherLabs_FindWhatTheirTextSays(string lab) => FindsWhatItsTextSaysAsync(container, lab);
 
-    private async Task FindsWhatItsTextSaysAsync(string lab)
+    internal static async Task FindsWhatItsTextSaysAsync(NewContainer container, string lab)
     {
         var python = await Jupyter.RequirePythonAsync("jupyter_client", "nbclient");
         Assert.SkipWhen(OperatingSystem.IsWindows(), "A container runs Linux.");

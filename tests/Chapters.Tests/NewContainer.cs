@@ -11,14 +11,24 @@ namespace Chapters.Tests;
 /// own. That takes minutes, so that only a whole run does it; otherwise the copy is given what was built beside these tests.
 /// Made once, when a test first asks for it.
 /// </summary>
-public sealed class NewContainer : IDisposable
+public class NewContainer : IDisposable
 {
     public const string Collection = "The new container";
 
     private readonly TemporaryFolder _folder = new(TemporaryFolder.Awkward);
     private readonly Lazy<Task> _created;
+    private readonly bool _runsSetup;
 
-    public NewContainer() => _created = new(CreateAsync);
+    public NewContainer()
+        : this(runsSetup: Sweep.IsWhole)
+    {
+    }
+
+    private protected NewContainer(bool runsSetup)
+    {
+        _runsSetup = runsSetup;
+        _created = new(CreateAsync);
+    }
 
     public static JsonNode Configuration { get; } = JsonNode.Parse(File.ReadAllText(Path.Combine(Book.Root, ".devcontainer", "devcontainer.json")))!;
 
@@ -57,14 +67,18 @@ public sealed class NewContainer : IDisposable
         return path;
     }
 
-    public void Dispose() => _folder.Dispose();
+    public void Dispose()
+    {
+        _folder.Dispose();
+        GC.SuppressFinalize(this);
+    }
 
     private (string Name, string Value)[] Home =>
     [
         ("HOME", _folder["home"]),
         ("JUPYTER_RUNTIME_DIR", _folder["runtime"]),
         ("NUGET_PACKAGES", Environment.GetEnvironmentVariable("NUGET_PACKAGES") ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages")),
-        ("JUPYTER_PATH", Sweep.IsWhole ? "" : _folder["jupyter"]),
+        ("JUPYTER_PATH", _runsSetup ? "" : _folder["jupyter"]),
         ("JUPYTER_DATA_DIR", ""),
         ("XDG_DATA_HOME", ""),
         ("RunAnalyzersDuringBuild", "false"),
@@ -74,7 +88,8 @@ public sealed class NewContainer : IDisposable
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The container runs Linux.");
         await CopyWhatGitKnowsAsync();
-        if (!Sweep.IsWhole)
+        CopyNuGetConfiguration();
+        if (!_runsSetup)
         {
             Directory.CreateSymbolicLink(_folder["repository/artifacts"], Path.Combine(Book.Root, "artifacts"));
             var kernel = new PrebuiltKernel(Path.Combine(Book.Root, "artifacts", "bin", "Fundamentals.Kernel"));
@@ -82,7 +97,6 @@ public sealed class NewContainer : IDisposable
             return;
         }
 
-        CopyNuGetConfiguration();
         await EndWellAsync("sh", ["-c", (string)Configuration["onCreateCommand"]!]);
         Assert.True(_folder.Has("home/course.vsix"), "The editor may look for the extension as soon as the container exists.");
         await EndWellAsync("sh", ["-c", (string)Configuration["updateContentCommand"]!], DisableNice());
@@ -126,6 +140,9 @@ public sealed class NewContainer : IDisposable
         return output;
     }
 }
+
+/// <summary>The copy with what was built beside these tests, even in a whole run.</summary>
+public sealed class PrebuiltContainer() : NewContainer(runsSetup: false);
 
 [CollectionDefinition(NewContainer.Collection)]
 public sealed class NewContainerDefinition : ICollectionFixture<NewContainer>;

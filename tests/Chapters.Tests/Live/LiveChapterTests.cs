@@ -8,7 +8,7 @@ using Microsoft.Playwright;
 namespace Chapters.Tests.Live;
 
 /// <summary>A reader's way through a chapter in a browser, with the engine that readers have.</summary>
-[Collection(LiveEngine.Collection)]
+[Collection(LiveEngine.ChapterCollection)]
 [Trait("Runs", "InCi")]
 public sealed class LiveChapterTests(LiveEngine engine)
 {

@@ -3,31 +3,30 @@ using Microsoft.Playwright;
 
 namespace Chapters.Tests.Live;
 
-/// <summary>The engine of the live book, published once for all tests, and a browser for it.</summary>
-public sealed class LiveEngine : IAsyncLifetime
+/// <summary>A browser for the live book's engine. The tests of a collection take turns in its one tab.</summary>
+public sealed class LiveEngine(PublishedEngine published) : IAsyncLifetime
 {
     public const string Collection = "The engine of the live book";
 
-    private readonly TemporaryFolder _folder = new();
+    /// <summary>The engine uses one core, so the long runs through whole chapters go beside the other tests.</summary>
+    public const string ChapterCollection = "Chapters in the live book";
+
     private FolderServer? _server;
     private IPlaywright? _playwright;
     private IBrowser? _browser;
-    private LiveBook? _book;
+    private OpenPage? _tab;
     private LiveBook? _frozenBook;
 
     /// <summary>Gets how much a reader loads from a server that compresses nothing.</summary>
-    public long Bytes => new DirectoryInfo(_folder["live"]).EnumerateFiles("*", SearchOption.AllDirectories)
+    public long Bytes => new DirectoryInfo(published.Folder).EnumerateFiles("*", SearchOption.AllDirectories)
         .Where(file => file.Directory!.Name != "playground").Sum(file => file.Length);
 
     public async ValueTask InitializeAsync()
     {
         if (Chromium.Program is null)
             return;
-        // What it refers to is built already, and in use.
-        using var publish = new ProgramRun("dotnet", ["publish", "src/Fundamentals.Browser", "-c", "Release", "-p:BuildProjectReferences=false", $"-p:LiveFolder={_folder["live"]}/"], Book.Root);
-        var (exitCode, output, error) = await publish.EndAsync();
-        Assert.True(exitCode == 0, output + error);
-        _server = new FolderServer(_folder.Path, EnginePage.Html);
+        await published.ReadyAsync();
+        _server = new FolderServer(published.Root, EnginePage.Html);
         _playwright = await Playwright.CreateAsync();
         _browser = await OfflineBrowser.LaunchAsync(_playwright);
     }
@@ -45,33 +44,36 @@ public sealed class LiveEngine : IAsyncLifetime
     internal async Task<OpenPage> OpenBookAsync(string chapter)
     {
         Chromium.Require();
-        return await (_book ??= new LiveBook(_folder["live"])).OpenAsync(new() { ReducedMotion = ReducedMotion.Reduce }, chapter);
+        _tab ??= await OpenPage.OfAsync(_browser!);
+        var address = await published.CurrentBook.AddressOfAsync(chapter);
+        await _tab.OpenAsync(address, new() { ReducedMotion = ReducedMotion.Reduce });
+        return _tab;
     }
 
     /// <summary>The same for a chapter of the <see cref="FrozenCourse"/>.</summary>
     internal Task<OpenPage> OpenFrozenAsync(string chapter) =>
-        (_frozenBook ??= new LiveBook(_folder["live"], isFrozen: true)).OpenAsync(new() { ReducedMotion = ReducedMotion.Reduce }, chapter);
+        (_frozenBook ??= new LiveBook(published.Folder, isFrozen: true)).OpenAsync(new() { ReducedMotion = ReducedMotion.Reduce }, chapter);
 
     /// <summary>Creates a browser profile that has never seen the book, which the caller disposes.</summary>
     internal Task<(IBrowserContext Context, Uri Book)> NewVisitorAsync(BrowserNewContextOptions options)
     {
         Chromium.Require();
-        return (_book ??= new LiveBook(_folder["live"])).NewVisitorAsync(options);
+        return published.CurrentBook.NewVisitorAsync(options);
     }
 
     public async ValueTask DisposeAsync()
     {
-        if (_book is not null)
-            await _book.DisposeAsync();
         if (_frozenBook is not null)
             await _frozenBook.DisposeAsync();
         if (_browser is not null)
             await _browser.DisposeAsync();
         _playwright?.Dispose();
         _server?.Dispose();
-        _folder.Dispose();
     }
 }
 
 [CollectionDefinition(LiveEngine.Collection)]
 public sealed class LiveEngineDefinition : ICollectionFixture<LiveEngine>;
+
+[CollectionDefinition(LiveEngine.ChapterCollection)]
+public sealed class LiveChapterDefinition : ICollectionFixture<LiveEngine>;

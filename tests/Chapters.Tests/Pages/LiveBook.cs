@@ -34,8 +34,15 @@ public class LiveBook : IAsyncLifetime
     {
         Chromium.Require();
         var open = await _page.Value;
-        await open.OpenAsync($"{_address}{chapter}.html", view ?? new());
+        await open.OpenAsync(await AddressOfAsync(chapter), view ?? new());
         return open;
+    }
+
+    /// <summary>Gives a chapter's address, once it's being served.</summary>
+    internal async Task<string> AddressOfAsync(string chapter)
+    {
+        await _page.Value;
+        return $"{_address}{chapter}.html";
     }
 
     /// <inheritdoc cref="Live.LiveEngine.NewVisitorAsync"/>
