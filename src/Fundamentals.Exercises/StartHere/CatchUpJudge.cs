@@ -159,7 +159,7 @@ internal sealed class CatchUpJudge(CatchUpRun run)
         var seen = run.Unwritten.Find(seen => seen.Answer is not "nothing");
         return seen.Answer is null ? null : new(
             $"{seen.Node} has {seen}",
-            "Your store must respond with \"nothing\" for a key that has no value, as the chapter's Store does.")
+            "Your store must respond with \"nothing\" for a key that has no value.")
         {
             Counterexample = ($"Read({seen.Key}), a key that was never written", "\"nothing\""),
         };
