@@ -38,7 +38,11 @@ public sealed class ExpiringLockTests() : RepairTests<LockDesign>(Chapter07.Expi
 
     private protected override Dictionary<string, string[]> Harms => new()
     {
-        [StartingBug] = [@"Job B still didn't have the lock. It was denied \d+ times", "Send Oslo: Oslo denies Job B"],
+        [StartingBug] =
+        [
+            @"Job B still didn't have the lock. It was denied \d+ times",
+            "Send Oslo: Oslo denies Job B, although no job has a lease",
+        ],
         ["a clock in Apply"] =
         [
             "entry 4, .*Job B.* returned 0 on Oslo, but 3 on Tokyo",
