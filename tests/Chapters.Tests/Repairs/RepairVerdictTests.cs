@@ -31,7 +31,7 @@ public sealed class RepairVerdictTests
     [InlineData("13.4", "catch (Exception)", "catch (TimeoutException)", "✘ The customer sees no reservation")]
     [InlineData("13.4", "await date", "await Task.WhenAny(app.Delay(1.Hours))", "✘ This request gets no response")]
     [InlineData("1.6", "??=", "=", "tried:    no fault")]
-    [InlineData("11.4", "if (buyers.Contains(buy.Customer))", "if (buy is null)", "✘ Tom gets no ticket")]
+    [InlineData("11.4", "if (buyers.Contains(buy.Customer))", "if (buy is null)", "✘ Ann gets no ticket")]
     public async Task Check_AFlaw_FailsWithItsDamage(string exercise, string find, string replacement, string damage)
     {
         var verdict = await Solutions.Of(exercise).Edit(find, replacement).CheckAsync();
