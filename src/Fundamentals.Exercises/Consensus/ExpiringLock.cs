@@ -7,10 +7,12 @@ namespace Fundamentals.Exercises;
 /// <summary>Exercise 7.4: a replicated lock that stays with a dead job forever.</summary>
 internal static class ExpiringLock
 {
-    // In this run the jobs ask so often that they notice an expiry that is only a little early.
+    // In this run the jobs ask so often, over so fast a network, that they notice an expiry that is a little early.
     private const int ImpatientSeed = 2;
 
     private static readonly TimeSpan ImpatientInterval = 100.Milliseconds;
+    private static readonly TimeSpan ImpatientLatency = 1.Milliseconds;
+    private static readonly TimeSpan UsualLatency = 10.Milliseconds;
 
     // Job B's second request comes after Job A's first lease has ended, but during its renewed one.
     private static readonly TimeSpan UsualInterval = 3.5.Seconds;
@@ -50,9 +52,10 @@ internal static class ExpiringLock
     private static void RunNight(Shoppers shoppers, Design design)
     {
         var sim = shoppers.Simulation;
-        shoppers.SetLatency(10.Milliseconds);
+        var isImpatient = sim.Seed == ImpatientSeed;
+        shoppers.SetLatency(isImpatient ? ImpatientLatency : UsualLatency);
         _ = new LockCluster(shoppers, design);
-        var jobs = new LockJobs(shoppers, sim.Seed == ImpatientSeed ? ImpatientInterval : UsualInterval);
+        var jobs = new LockJobs(shoppers, isImpatient ? ImpatientInterval : UsualInterval);
         sim.AddUser("Job A", jobs.RunFirst);
         sim.AddUser("Job B", after: 1.Seconds, jobs.RunSecond);
         shoppers.Run();

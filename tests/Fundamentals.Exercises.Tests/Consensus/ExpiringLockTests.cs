@@ -28,7 +28,7 @@ public sealed class ExpiringLockTests() : RepairTests<LockDesign>(Chapter07.Expi
         ["an expiry without a token"] = (Early, Run<WithoutToken>()),
         ["an expiry by name, after catching up"] = (Early, Run<ByNameAfterCatchingUp>()),
         ["an expiry by name, with a margin"] = (Early, Run<ByNameAfterCatchingUp>(leaseSeconds: 10)),
-        ["a lease that is a little too short"] = (Early, Run<OnDemand>(leaseSeconds: 2.5)),
+        ["a lease that is a little too short"] = (Early, Run<OnDemand>(leaseSeconds: 2.9)),
         ["a lease that outlasts the deadline"] = (Unserved, Run<OnDemand>(leaseSeconds: 200)),
         ["a timer only on the granting server"] = (Unserved, Run<TimerOnGrantingServer>()),
         ["refusing renewals"] = ("a renewal is denied", Run<WithoutRenewals>()),
