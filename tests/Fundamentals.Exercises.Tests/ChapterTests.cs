@@ -62,7 +62,7 @@ public sealed class ChapterTests
         var progress = ChapterProgress.Of("Chapter 00", Chapter00.All, folder.Progress);
 
         Assert.Equal(1, progress.Solved);
-        Assert.Equal([false, true, false, false], progress.Exercises.Select(exercise => exercise.IsSolved));
+        Assert.Equal("0.2", progress.Exercises.Single(exercise => exercise.IsSolved).Id);
     }
 
     [Theory]

@@ -77,7 +77,8 @@ public sealed class ExerciseFormatterTests
     [InlineData("2.1", "CAP: 0 of 1 core exercises solved")]
     public void Progress_CountsOnlyTheCorePath_AndListsTheRestAsOptional(string solved, string summary)
     {
-        ExerciseProgress[] all = [.. Chapter02.All.Select(each => new ExerciseProgress(each.Id, "A", each.Id == solved))];
+        string[] ids = ["2.1", "2.2", "2.3", "2.4", "2.5"];
+        var all = ids.Select(id => new ExerciseProgress(id, "A", id == solved));
 
         var progress = new ChapterProgress("CAP", [.. all], null).WithCorePath(Chapter02.BreakHeartbeatStore);
 

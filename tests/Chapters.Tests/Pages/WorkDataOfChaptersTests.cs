@@ -36,7 +36,13 @@ public sealed class WorkDataOfChaptersTests
 
         var listed = progress.Split('\n').SkipWhile(line => !line.StartsWith("Going deeper", StringComparison.Ordinal))
             .Where(line => line.StartsWith(' ')).Select(line => line.Trim().Split(' ')[1]);
+        var mismatched = listed.ToHashSet();
+        mismatched.SymmetricExceptWith(GoingDeeper.ExercisesIn(Book.Load(chapter)));
 
-        Assert.Equivalent(GoingDeeper.ExercisesIn(Book.Load(chapter)), listed, strict: true);
+        Assert.True(
+            mismatched.Count == 0,
+            $"{chapter} and Chapter{chapter[..2]}.cs disagree about {string.Join(", ", mismatched)}. Each exercise "
+                + "needs a cell in the notebook and a place in All, and is either under \"Going deeper\" or listed in "
+                + "WithCorePath.");
     }
 }
