@@ -95,7 +95,11 @@ public sealed class RunningKernelTests(RunningKernel kernel) : IClassFixture<Run
 
     [Theory]
     [InlineData("new Timer(_ => throw new Exception(\"lost\"), null, 1, -1);")]
-    [InlineData("new CancellationTokenSource(1).Token.Register(() => throw new Exception(\"lost\"));")]
+    [InlineData("""
+        var source = new CancellationTokenSource();
+        source.Token.Register(() => throw new Exception("lost"));
+        source.CancelAfter(1);
+        """)]
     [InlineData("ThreadPool.UnsafeQueueUserWorkItem(_ => throw new Exception(\"lost\"), null);")]
     [InlineData("new Thread(() => throw new Exception(\"lost\")).UnsafeStart();")]
     [InlineData("class Final { ~Final() => throw new Exception(\"lost\"); } void Drop() => new Final(); Drop();")]
