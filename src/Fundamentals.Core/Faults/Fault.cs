@@ -105,7 +105,10 @@ public sealed partial record Fault
     public static Fault DelayMessage(string from, string to, TimeSpan delay, string? message = null, int number = 1) =>
         Aimed(FaultKind.Delay, from, to, delay, message, number);
 
-    /// <summary>Makes one message arrive again after a delay. <see cref="LoseMessage"/> says how to name it.</summary>
+    /// <summary>
+    /// Makes one message arrive again after a delay, which counts from its late arrival if <see cref="DelayMessage"/>
+    /// strikes it too. <see cref="LoseMessage"/> says how to name it.
+    /// </summary>
     public static Fault DuplicateMessage(string from, string to, TimeSpan delay, string? message = null, int number = 1) =>
         Aimed(FaultKind.Duplicate, from, to, delay, message, number);
 

@@ -44,26 +44,16 @@ public sealed partial class FaultInjector
         if (message.Body is Refusal { InjectedBy: not null })
             return null;
         var decision = link.Source.Node is { IsCrashing: true } ? Unsent : null;
-        for (var i = 0; i < _aimed.Count; i++)
+        foreach (var aimed in _aimed)
         {
-            if (!_aimed[i].Strikes(link, message) || decision is not null)
+            // Every fault counts the message, even if another one has already struck it.
+            var isDue = aimed.Strikes(link, message);
+            if (!isDue || Combine(decision, aimed.Fault) is not { } combined)
                 continue;
-            var fault = _aimed[i].Fault;
-            if (sent > 0)
-                _simulation.Trace.Strikes.Add((_simulation.Trace.Events[(int)sent - 1], fault));
-            AllowRecovery(_runLength, _simulation.Now + fault.Delay);
-            if (fault.Kind is FaultKind.Crash)
-                link.Source.Node!.CrashAfterStep(() => CrashFor(link.From, fault.Delay));
-            if (fault.Kind is FaultKind.Error)
-                Errors!.Strike(message, fault);
-            decision = fault.Kind switch
-            {
-                FaultKind.Error => DeliveryDecision.Pass,
-                FaultKind.Loss => Lost,
-                FaultKind.Delay => DeliveryDecision.Delay(fault.Delay),
-                FaultKind.Duplicate => DeliveryDecision.Duplicate(fault.Delay),
-                _ => Unsent,
-            };
+            decision = combined;
+            Apply(aimed.Fault, link, message, sent);
+            var delay = decision.RepeatedAfter is { } repeat ? decision.ExtraDelay + repeat : aimed.Fault.Delay;
+            AllowRecovery(_runLength, _simulation.Now + delay);
         }
 
         return decision;
@@ -79,6 +69,31 @@ public sealed partial class FaultInjector
     /// <summary>Returns the time until which a run that has just stopped must go on, which may be in the past.</summary>
     internal TimeSpan EndOfRecovery() =>
         _runLength is { } length && _simulation.Now >= length ? _calmSince + (length / 2) : default;
+
+    // A message can be both late and repeated. Otherwise only the first fault strikes it, and this returns null.
+    private static DeliveryDecision? Combine(DeliveryDecision? earlier, Fault fault) => (earlier, fault.Kind) switch
+    {
+        (null, FaultKind.Error) => DeliveryDecision.Pass,
+        (null, FaultKind.Loss) => Lost,
+        (null, FaultKind.Delay) => DeliveryDecision.Delay(fault.Delay),
+        (null, FaultKind.Duplicate) => DeliveryDecision.Duplicate(fault.Delay),
+        (null, _) => Unsent,
+        ({ Kind: DeliveryDecisionKind.Delay, RepeatedAfter: null }, FaultKind.Duplicate) =>
+            earlier with { RepeatedAfter = fault.Delay },
+        ({ Kind: DeliveryDecisionKind.Duplicate }, FaultKind.Delay) =>
+            DeliveryDecision.Delay(fault.Delay) with { RepeatedAfter = earlier.ExtraDelay },
+        _ => null,
+    };
+
+    private void Apply(Fault fault, Link link, Message message, long sent)
+    {
+        if (sent > 0)
+            _simulation.Trace.Strikes.Add((_simulation.Trace.Events[(int)sent - 1], fault));
+        if (fault.Kind is FaultKind.Crash)
+            link.Source.Node!.CrashAfterStep(() => CrashFor(link.From, fault.Delay));
+        if (fault.Kind is FaultKind.Error)
+            Errors!.Strike(message, fault);
+    }
 
     private void RequireCall(Fault fault)
     {

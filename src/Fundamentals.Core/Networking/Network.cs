@@ -229,12 +229,18 @@ public sealed partial class Network
         if (decision is null && Happens(link, options.Reordering))
             latency += options.ReorderDelay.Ticks(link.Random);
         Deliver(link, message, sent, latency);
-        if (decision?.Kind is DeliveryDecisionKind.Duplicate || (decision is null && Happens(link, options.Duplication)))
-        {
-            var duplicated = _simulation.Trace.Add(_simulation.Now, TraceKind.Duplicate, link.From, message, cause: sent);
-            var extra = decision?.ExtraDelay.Ticks ?? 0;
-            Deliver(link, message, duplicated, transmission + link.DrawLatency(options) + extra);
-        }
+        if (decision?.RepeatedAfter is { } repeat)
+            DeliverCopy(link, message, sent, latency + repeat.Ticks);
+        else if (decision?.Kind is DeliveryDecisionKind.Duplicate)
+            DeliverCopy(link, message, sent, transmission + link.DrawLatency(options) + decision.ExtraDelay.Ticks);
+        else if (decision is null && Happens(link, options.Duplication))
+            DeliverCopy(link, message, sent, transmission + link.DrawLatency(options));
+    }
+
+    private void DeliverCopy(Link link, Message message, long sent, long latency)
+    {
+        var duplicated = _simulation.Trace.Add(_simulation.Now, TraceKind.Duplicate, link.From, message, cause: sent);
+        Deliver(link, message, duplicated, latency);
     }
 
     private void Deliver(Link link, Message message, long sent, long latency)
