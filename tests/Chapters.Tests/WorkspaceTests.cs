@@ -38,7 +38,7 @@ public sealed class WorkspaceTests
     public void Notebooks_SayHowToStart_OnlyInTheRepository() => Assert.All(Book.Notebooks.Concat(Book.Labs), row =>
     {
         Assert.Matches(
-            $@"^# .*\n\n> .*preview shows .*README.md\).*`{StartCommand}`.*\n\n",
+            $@"^# .*\n\n> .*trust the folder.*`{StartCommand}`.*README.md\).*preview shows .*\n\n",
             Book.Load(row.Data).Cells[0].Source);
         Assert.DoesNotContain("preview", Notebook(row.Data).Cells[0].Source);
         Assert.DoesNotContain(StartCommand, Notebook(row.Data).Cells[0].Source);

@@ -10,11 +10,11 @@ public sealed class PalettePngTests
     private const int Unlimited = int.MaxValue;
 
     [Fact]
-    public void Fit_PlainPicture_IsAPaletteOfFullSize()
+    public void Fit_PlainPicture_IsAPaletteOfTheSizeThatItIsShownIn()
     {
         using var png = new MagickImage(PalettePng.Fit(Plain(), Unlimited));
 
-        Assert.Equal((Width * 2u, Height * 2u, ColorType.Palette), (png.Width, png.Height, png.ColorType));
+        Assert.Equal(((uint)Width, (uint)Height, ColorType.Palette), (png.Width, png.Height, png.ColorType));
         Assert.Equal("#D55E00", png.GetPixels().GetPixel(1, 1).ToColor()!.ToHexString());
     }
 
@@ -22,13 +22,12 @@ public sealed class PalettePngTests
     public void Fit_Twice_GivesTheSameBytes() => Assert.Equal(PalettePng.Fit(Noise(), Unlimited), PalettePng.Fit(Noise(), Unlimited));
 
     [Fact]
-    public void Fit_PictureOfManyColours_GetsFewerThenSmaller()
+    public void Fit_PictureOfManyColours_GetsFewerUntilItFits()
     {
         var full = PalettePng.Fit(Noise(), Unlimited);
         var fewer = PalettePng.Fit(Noise(), full.Length - 1);
         var smaller = PalettePng.Fit(Noise(), fewer.Length - 1);
 
-        Assert.Equal((Width * 2u, Width * 2u, (uint)(Width * 1.5)), (WidthOf(full), WidthOf(fewer), WidthOf(smaller)));
         Assert.True(smaller.Length < fewer.Length && fewer.Length < full.Length);
     }
 
@@ -37,10 +36,8 @@ public sealed class PalettePngTests
     {
         var error = Assert.Throws<PictureException>(() => PalettePng.Fit(Noise(), 100));
 
-        Assert.Matches("^the picture of its figure takes [0-9,]+ bytes even without sharpness and with few colours, more than 100. Draw fewer points or marks.$", error.Message);
+        Assert.Matches("^the picture of its figure takes [0-9,]+ bytes even with few colours, more than 100. Draw fewer points or marks.$", error.Message);
     }
-
-    private static uint WidthOf(byte[] png) => new MagickImageInfo(png).Width;
 
     private static Drawing Plain()
     {

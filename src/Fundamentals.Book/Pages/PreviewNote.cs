@@ -4,8 +4,8 @@ using Fundamentals.Notebooks.Documents;
 namespace Fundamentals.Book.Pages;
 
 /// <summary>
-/// The line under a committed notebook's title for GitHub's preview, which can't fold anything. It would be false in
-/// the book and in a workspace.
+/// The line under a committed notebook's title that tells readers of the clone or of GitHub's preview how to start.
+/// It would be false in the book and in a workspace.
 /// </summary>
 internal static partial class PreviewNote
 {
@@ -15,6 +15,7 @@ internal static partial class PreviewNote
             ? notebook.WithCells(notebook.Cells.SetItem(0, first.WithSource(Line().Replace(first.Source, ""))))
             : notebook;
 
-    [GeneratedRegex(@"^> \*\*This preview shows .*\s*", RegexOptions.Multiline, 1000)]
+    // The second opening is that of earlier releases.
+    [GeneratedRegex(@"^> \*\*(To see and run this notebook|This preview shows) .*\s*", RegexOptions.Multiline, 1000)]
     private static partial Regex Line();
 }

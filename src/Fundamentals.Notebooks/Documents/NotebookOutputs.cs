@@ -57,8 +57,15 @@ internal static class NotebookOutputs
     {
         var data = new JsonObject();
         foreach (var (mimeType, content) in bundle.Data)
-            data[mimeType] = MimeBundle.IsJson(mimeType) ? content.DeepClone() : MultilineText.Write(content.GetValue<string>());
+            data[mimeType] = IsLines(mimeType) ? MultilineText.Write(content.GetValue<string>()) : content.DeepClone();
         return new JsonObject { ["output_type"] = type, ["data"] = data, ["metadata"] = new JsonObject(bundle.Metadata.Select(pair => KeyValuePair.Create<string, JsonNode?>(pair.Key, pair.Value.DeepClone()))) };
+    }
+
+    // VS Code decodes base64 only from one string. It takes an array for text, and encodes that again when it saves.
+    private static bool IsLines(string mimeType)
+    {
+        var isBinaryImage = mimeType.StartsWith("image/", StringComparison.Ordinal) && mimeType != "image/svg+xml";
+        return !isBinaryImage && !MimeBundle.IsJson(mimeType);
     }
 
     /// <summary>Reads a MIME bundle; an empty one where the node is not an object.</summary>

@@ -6,6 +6,6 @@ namespace Fundamentals.Publishing.Pictures;
 /// <param name="Height">The height to show it in.</param>
 internal sealed record Drawing(byte[] Png, int Width, int Height)
 {
-    /// <summary>How many pixels it has along each of a page's, so that text is sharp on the screens of today.</summary>
+    /// <summary>How many pixels it has along each of a page's, so that it's smooth when scaled down.</summary>
     public const int Scale = 2;
 }

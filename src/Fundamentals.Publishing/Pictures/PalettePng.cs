@@ -9,8 +9,8 @@ namespace Fundamentals.Publishing.Pictures;
 /// </summary>
 internal static class PalettePng
 {
-    // From sharp and smooth to plain: what fits first is taken.
-    private static readonly (double Scale, uint Colors)[] Tries = [(2, 256), (2, 64), (1.5, 64), (1, 256), (1, 64), (1, 16)];
+    // The first one that gives a small enough file is used.
+    private static readonly uint[] PaletteSizes = [256, 64, 16];
 
     /// <summary>Makes the best palette picture that is small enough.</summary>
     /// <param name="drawing">The picture in full colour.</param>
@@ -19,21 +19,21 @@ internal static class PalettePng
     public static byte[] Fit(Drawing drawing, int maxBytes)
     {
         byte[] png = [];
-        foreach (var (scale, colors) in Tries)
+        foreach (var colors in PaletteSizes)
         {
-            png = Encode(drawing, scale, colors);
+            png = Encode(drawing, colors);
             if (png.Length <= maxBytes)
                 return png;
         }
 
-        throw new PictureException($"the picture of its figure takes {png.Length:N0} bytes even without sharpness and with few colours, more than {maxBytes:N0}. Draw fewer points or marks.");
+        throw new PictureException($"the picture of its figure takes {png.Length:N0} bytes even with few colours, more than {maxBytes:N0}. Draw fewer points or marks.");
     }
 
-    private static byte[] Encode(Drawing drawing, double scale, uint colors)
+    private static byte[] Encode(Drawing drawing, uint colors)
     {
         using var image = new MagickImage(drawing.Png);
-        if (scale < Drawing.Scale)
-            image.Resize((uint)(drawing.Width * scale), (uint)(drawing.Height * scale));
+        // VS Code ignores an output's saved width, and shows the file at its own size.
+        image.Resize((uint)drawing.Width, (uint)drawing.Height);
         image.Quantize(new QuantizeSettings { Colors = colors, DitherMethod = DitherMethod.No });
         image.Strip();
         image.Settings.SetDefine(MagickFormat.Png, "exclude-chunks", "date,time,gama,chrm,srgb,bkgd,phys");

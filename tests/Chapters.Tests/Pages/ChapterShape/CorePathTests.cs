@@ -112,6 +112,6 @@ public sealed class CorePathTests(SampleBook book)
         var open = await book.OpenAsync(await book.PublishAsync("preview", Of(Markdown($"# CAP\n\n{title[1]}\n\nText."))));
 
         Assert.Contains("preview", title[1]);
-        Assert.DoesNotContain("This preview", await open.Page.ContentAsync());
+        Assert.DoesNotContain("this preview", await open.Page.ContentAsync());
     }
 }
