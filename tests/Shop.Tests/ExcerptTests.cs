@@ -8,6 +8,9 @@ public sealed class ExcerptTests
 {
     private static readonly (string Notebook, string? Cell)[] TestedElsewhere =
     [
+        // SeatSaleTests runs this listing on PostgreSQL, because the shop has no seats.
+        ("02-cap.ipynb", "race-why"),
+
         // ResilientClientTests runs this listing, because the shop has no retry budget.
         ("13-staying-up.ipynb", "complete-client"),
 

@@ -52,8 +52,8 @@ internal sealed class LinkResolver(BookPlan plan, string page, string path)
             return link;
         }
 
-        if (PlaygroundPage.PresetAddress(plan, page, target, fragment) is { } preset)
-            return preset;
+        if (PlaygroundPage.RunAddress(plan, page, target, fragment, text) is { } run)
+            return run;
         if (SourcePageOf(target) is not { } source)
             return null;
         return plan.Address(page, source) + (DocumentPage.IsOf(target) ? fragment : FirstLine(fragment));

@@ -1,4 +1,5 @@
 using Fundamentals.Playground.Clusters;
+using Fundamentals.Playground.Missions;
 using Fundamentals.Playground.Page;
 
 namespace Fundamentals.Book.Pages;
@@ -10,6 +11,7 @@ internal static class PlaygroundPage
     public const string File = "playground.html";
 
     private const string Guide = "docs/playground.md";
+    private const string MissionsFragment = "#missions";
 
     private const string Description =
         "Crash nodes, cut the network and drop messages in a running cluster, and see whether its clients notice.";
@@ -31,14 +33,22 @@ internal static class PlaygroundPage
     public static string RenderCompact(BookPlan plan, string fallback) => Embed(plan, "pg compact", fallback);
 
     /// <summary>
-    /// Notebooks link to a preset's heading in the guide, which also works on GitHub and in an editor. In a book with a
-    /// playground, such a link opens the preset instead.
+    /// Notebooks link to the guide, which also works on GitHub and in an editor: to a preset's heading, or to the
+    /// missions' heading with a mission's title as the link's text. In a book with a playground, such a link opens the
+    /// preset or the mission instead.
     /// </summary>
     /// <returns>The link's address on the page, or null if it isn't such a link.</returns>
-    public static string? PresetAddress(BookPlan plan, string page, string target, string fragment) =>
-        plan.HasPlayground && plan.NameOf(target) == Guide && Preset.All.Any(preset => $"#{preset.Id}" == fragment)
-            ? $"{plan.Address(page, File)}#preset={fragment[1..]}"
+    public static string? RunAddress(BookPlan plan, string page, string target, string fragment, string? text) =>
+        plan.HasPlayground && plan.NameOf(target) == Guide && FindRun(fragment, text) is { } run
+            ? $"{plan.Address(page, File)}#{run}"
             : null;
+
+    private static string? FindRun(string fragment, string? text)
+    {
+        if (fragment == MissionsFragment && Mission.All.FirstOrDefault(each => each.Title == text) is { } mission)
+            return $"mission={mission.Id}";
+        return Preset.All.Any(preset => $"#{preset.Id}" == fragment) ? $"preset={fragment[1..]}" : null;
+    }
 
     private static string Embed(BookPlan plan, string className, string fallback)
     {
