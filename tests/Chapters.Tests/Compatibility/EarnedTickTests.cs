@@ -13,6 +13,7 @@ public sealed class EarnedTickTests
     [InlineData("88bc5118", 19, false)]
     [InlineData("878e7b8f", 19, false)]
     [InlineData("2550597c", 19, false)]
+    [InlineData("a88ec3be", 19, false)]
     public void Exercises_ThatEarnedATick_StillDo(string commit, int chapters, bool countedGoingDeeper) =>
         Assert.All(Book.Chapters.Select(row => row.Data).Take(chapters), chapter =>
         {

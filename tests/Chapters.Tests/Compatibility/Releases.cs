@@ -24,6 +24,7 @@ public sealed class Releases : IAsyncDisposable
         ["88bc5118"] = "1 January 2027",
         ["878e7b8f"] = "2 January 2027",
         ["2550597c"] = "3 January 2027",
+        ["a88ec3be"] = "4 January 2027",
     };
 
     private readonly Dictionary<string, Lazy<Release>> _releases =
