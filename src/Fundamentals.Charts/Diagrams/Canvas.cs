@@ -60,6 +60,8 @@ internal sealed class Canvas(double width)
             Write("verdict", verdict.Text, Font.Verdict, Hue.Fault.Line);
         else if (verdict is not null)
             Write("key", verdict.Text, Font.Body, Ink.Quiet);
+        if (verdict?.Caveat is { } caveat)
+            Write("key", caveat, Font.Body, Ink.Quiet);
         Markers.AddText("key", howToRead);
         var corner = keyTop > 0 ? new Spot(width - Margin - keyWidth, keyTop) : new(Margin, y);
         return _pictureTop = Math.Max(y, Paragraph(corner, room, howToRead, Font.Small, Ink.Quiet));

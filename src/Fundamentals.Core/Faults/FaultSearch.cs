@@ -45,6 +45,9 @@ public sealed partial class FaultSearch
 
     internal int RunCount => _runs.Count;
 
+    /// <summary>Gets the report's sentences that limit what its verdict means, which its picture repeats.</summary>
+    internal IReadOnlyList<string> Caveats { get; private set; } = [];
+
     /// <summary>Gets the lines of a pass's report that say how its runs ended.</summary>
     internal IEnumerable<string> EndingLines => _runs.Coverage.Endings.Describe();
 
@@ -141,6 +144,9 @@ public sealed partial class FaultSearch
     /// <summary>Silently repeats the run of <see cref="Trace"/>, in a simulation that the caller prepares.</summary>
     internal Simulation Repeat(Action<Simulation> prepare) => _runs.Play(_shown.Seed, Schedule, prepare).Simulation;
 
+    /// <summary>Replays a telling run with a fault that the design survived, or returns null if there is none.</summary>
+    internal Simulation? ReplaySurvivedFault() => SurvivedFault.Replay(_runs);
+
     /// <summary>Runs one of a check's searches. A pass leaves the count in view, for the next to continue.</summary>
     internal static FaultSearch RunInCheck(
         Action<Simulation> scenario, SearchStatus status, int? seeds, IReadOnlyCollection<FaultKind>? without = null)
@@ -215,7 +221,9 @@ public sealed partial class FaultSearch
         if (_runs.Failed is not { } failed)
         {
             Doubts = [.. new DoubtFinder(_runs, calm, _returnsFailure).OfAimed(search)];
-            return new PassReport(_runs, calm, Doubts).OfAimed(search);
+            var report = new PassReport(_runs, calm, Doubts);
+            Caveats = [.. report.Caveats()];
+            return report.OfAimed(search);
         }
 
         _shown = new FailureShrinker(_runs, failed).ShrinkAimed();
@@ -230,15 +238,22 @@ public sealed partial class FaultSearch
         if (_runs.Failed is not { } failed)
         {
             Doubts = [.. new DoubtFinder(_runs, calm, _returnsFailure).OfAnySearch()];
-            return new PassReport(_runs, calm, Doubts).OfNemesis(search.Options, Exercised);
+            var report = new PassReport(_runs, calm, Doubts);
+            Caveats = [.. report.Caveats()];
+            return report.OfNemesis(search.Options, Exercised);
         }
 
         _shown = new FailureShrinker(_runs, failed).Shrink(keepsFailure: false);
         return FailureReport.OfNemesis(failed, _shown, Exercised);
     }
 
-    private string WithLateRecovery(string report, Simulation calm) =>
-        new Overtime(_runs, calm).ExplainFailure(_shown) is { } recovery ? $"{report}\n{recovery}" : report;
+    private string WithLateRecovery(string report, Simulation calm)
+    {
+        if (new Overtime(_runs, calm).ExplainFailure(_shown) is not { } recovery)
+            return report;
+        Caveats = [recovery];
+        return $"{report}\n{recovery}";
+    }
 
     private void CountFaults(IReadOnlyList<FaultKind> requested)
     {

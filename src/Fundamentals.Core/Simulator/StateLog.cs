@@ -80,6 +80,10 @@ internal sealed class StateLog
         _canceledTimers.TryAdd((node, at), [.. pending.Select(entry => entry.Timer.Timer)]);
     }
 
+    /// <summary>Lists the IDs of the steps whose timers haven't fired yet.</summary>
+    public IEnumerable<long> StepsStillWaiting() =>
+        _timers.Where(entry => entry.Timer.IsPending && entry.SetBy > 0).Select(entry => entry.SetBy).Distinct();
+
     public List<object> TimersCanceled(string node, TimeSpan at) =>
         _canceledTimers.GetValueOrDefault((node, at)) ?? [];
 

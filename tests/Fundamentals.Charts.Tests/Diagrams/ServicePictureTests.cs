@@ -44,6 +44,38 @@ public sealed class ServicePictureTests
     }
 
     [Theory]
+    [InlineData("guess", false)]
+    [InlineData("sold out", true)]
+    public void Of_AValueStoredAfterATimeout_OutdatesThePeerOnlyIfTheNodeWasGivenIt(string request, bool isOutdated)
+    {
+        foreach (var city in new[] { "Frankfurt", "Tokyo" })
+        {
+            _sim.AddService(city, db =>
+            {
+                var stock = "1 left";
+                db.Map(async (string _) =>
+                {
+                    try
+                    {
+                        await db.Call("Frankfurt", "stock?", 100.Milliseconds);
+                    }
+                    catch (TimeoutException)
+                    {
+                        stock = "sold out";
+                    }
+                });
+                db.Show(() => NodeState.Replica(stock));
+            });
+        }
+
+        _sim.Faults.Partition("Frankfurt", "Tokyo");
+        _sim.AddUser("Bob", bob => bob.Call("Tokyo", request));
+        _sim.Run();
+
+        Assert.Equal(isOutdated, Lifelines.Of(_sim).AltText.Contains("(out of date", StringComparison.Ordinal));
+    }
+
+    [Theory]
     [InlineData(true, @"^No failure in [\d,]+ runs")]
     [InlineData(false, "^The search has a doubt")]
     public void Of_ASearchWithoutAFailure_SaysWhetherItPassed(bool hasRule, string title)

@@ -34,6 +34,8 @@ internal sealed class FailureFindings
     public List<Finding> FindSteps()
     {
         var harms = FindHarms();
+        if (harms is [] && _run.FailsAtEnd && StillWaiting.OfFailure(_run).ToList() is [_, ..] waiting)
+            return waiting;
         var links = harms is [.., var last] ? LinksTo(EffectOf(last.Event)) : LinksFromFaults();
         var marked = harms.SelectMany(harm => new[] { harm.Event.Id, EffectOf(harm.Event).Id });
         return [.. links.OfType<Finding>().ExceptBy(marked, link => link.Event.Id).Take(MaxLinks), .. harms];

@@ -20,15 +20,18 @@ internal static class FailureStory
     /// <param name="faults">The faults that it took.</param>
     /// <param name="harm">The events to mark in red, or null for the step that broke a rule, if that's known.</param>
     /// <param name="followsVerdict">Whether text above the picture has already given the damage and the rule.</param>
+    /// <param name="caveats">What limits the verdict, unless the text above has said so.</param>
     public static Diagram Draw(
-        Trace trace, string failure, FaultSchedule faults, Harm? harm = null, bool followsVerdict = false)
+        Trace trace, string failure, FaultSchedule faults, Harm? harm = null, bool followsVerdict = false,
+        IReadOnlyList<string>? caveats = null)
     {
         var run = new FailedRun(trace, failure, harm);
         var (scene, callouts) = new FailureScene(run, new FailureFindings(run).Find()).Fit();
         var drawing = new Drawing(scene, Arrange(scene, callouts));
-        return followsVerdict
-            ? drawing.Draw($"The failing run, {Circumstances(run, faults)}", verdict: null)
-            : drawing.Draw(TitleOf(run, failure), new(Verdict(run, failure, faults), IsHarm: true));
+        if (followsVerdict)
+            return drawing.Draw($"The failing run, {Circumstances(run, faults)}", verdict: null);
+        var verdict = new Explanation(Verdict(run, failure, faults), IsHarm: true) { Caveats = caveats ?? [] };
+        return drawing.Draw(TitleOf(run, failure), verdict);
     }
 
     // The sentences are either all beside their events or all below the picture, so that the eye needn't jump.

@@ -69,7 +69,7 @@ internal static class Callouts
     public static Explanation? Verdict(Scene scene)
     {
         if (scene.Options.Verdict is [_, ..] verdict)
-            return new(Font.Clean(verdict, 300), scene.Options.IsFailure);
+            return new(Font.Clean(verdict, 300), scene.Options.IsFailure) { Caveats = scene.Options.Caveats };
         if (scene.Failure is { } failure)
             return new(Font.Clean(failure, 300), IsHarm: true);
         if (Explanation.OfInvariants(scene.Trace) is { } judged)

@@ -7,6 +7,14 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>A verdict, and whether it reports harm.</summary>
 internal sealed record Explanation(string Text, bool IsHarm)
 {
+    private const int MaxCaveatLetters = 600;
+
+    /// <summary>Gets the sentences that limit what the verdict means.</summary>
+    public IReadOnlyList<string> Caveats { get; init; } = [];
+
+    /// <summary>Gets those sentences as one paragraph, or null if there are none.</summary>
+    public string? Caveat => Caveats is [] ? null : Font.Clean(string.Join(' ', Caveats), MaxCaveatLetters);
+
     /// <summary>Gives the invariants' verdict. Silence breaks none, so a pass names any client that waits.</summary>
     public static Explanation? OfInvariants(Trace trace)
     {

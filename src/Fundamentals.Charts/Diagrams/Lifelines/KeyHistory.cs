@@ -1,3 +1,4 @@
+using Fundamentals.Histories;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Charts.Diagrams;
@@ -94,6 +95,9 @@ internal sealed class KeyHistory
             return;
         }
 
+        if (cause is { } step && IsGuess(change, step))
+            return;
+
         // A replica can skip a value, which only the clients' calls then show to be older.
         foreach (var held in _held.Values
             .Where(held => held.Value is not null && _calls.Precedes(Key, held.Value, change.Value)))
@@ -105,6 +109,17 @@ internal sealed class KeyHistory
         else if (old is not null && isForward
             && (age.Holders.Count == 0 || !_replacements.Contains(new(change.Value, old.Value))))
             old.Replace(_classes[change.Node]);
+    }
+
+    // A value that a node makes up because a call failed, such as "sold out" in a catch, isn't newer than the others.
+    private bool IsGuess(CopyChange change, TraceEvent step)
+    {
+        var isFailedCall = step is { Kind: TraceKind.Timeout } or { Message.Body: Refusal };
+        return isFailedCall && Key is null && !_trace.Events.Take((int)step.Id).Any(Mentions);
+
+        bool Mentions(TraceEvent earlier) =>
+            earlier.Kind is TraceKind.Deliver && earlier.Node == change.Node
+            && MessageText.Label(earlier.Message!.Body).Contains(change.Value!, StringComparison.Ordinal);
     }
 
     // A replaced value that turns up is either an old copy or a new write of the same value.

@@ -85,6 +85,9 @@ public sealed record LifelineOptions
     /// <summary>Gets which messages are bold and labeled, without a number or a sentence.</summary>
     internal Func<Message, bool>? Labeled { get; init; }
 
+    /// <summary>Gets the sentences that limit what the <see cref="Verdict"/> means.</summary>
+    internal IReadOnlyList<string> Caveats { get; init; } = [];
+
     /// <summary>Gets the nodes and clients that have a line, even if they're idle or there are too many.</summary>
     internal IReadOnlyList<string> Involved { get; init; } = [];
 }

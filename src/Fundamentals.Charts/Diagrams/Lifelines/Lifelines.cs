@@ -44,19 +44,27 @@ public static class Lifelines
     }
 
     /// <summary>
-    /// Draws the failure that a search found: its faults, the harm, and the steps that connect them. If it found none,
-    /// this says so, or gives its first doubt, above the run without faults.
+    /// Draws the failure that a search found. After a pass, it draws a run with a fault that the design survived, or
+    /// the run without faults if the search has a doubt. The search's caveats stand under the title.
     /// </summary>
-    /// <param name="search">The finished search.</param>
+    /// <param name="search">The finished search. After a pass, its scenario runs a few dozen more times.</param>
     public static Diagram Of(FaultSearch search)
     {
         ArgumentNullException.ThrowIfNull(search);
         if (search.Failure is { } failure)
-            return FailureStory.Draw(search.Trace, failure, search.Schedule);
+            return FailureStory.Draw(search.Trace, failure, search.Schedule, caveats: search.Caveats);
         if (search.Doubts is [var doubt, ..])
-            return Of(search.Trace, "The search has a doubt", new() { Verdict = doubt });
+        {
+            var caveats = search.Doubts.Skip(1).Concat(search.Caveats);
+            return Of(search.Trace, "The search has a doubt", new() { Verdict = doubt, Caveats = [.. caveats] });
+        }
+
         var title = $"No failure in {Numbers.Of(search.RunCount, "run")}";
-        return Of(search.Trace, title, new() { Verdict = "This is the run without faults." });
+        var options = new LifelineOptions { Verdict = "This is the run without faults.", Caveats = search.Caveats };
+        if (search.ReplaySurvivedFault() is not { Trace: var survived })
+            return Of(search.Trace, title, options);
+        var verdict = "In this one, the design survives a fault.";
+        return Of(survived, title, options with { Verdict = verdict, Explain = ExplainLateRequest(survived) });
     }
 
     /// <summary>Draws a run.</summary>
@@ -93,5 +101,19 @@ public static class Lifelines
             var layout = Spacing.Choose(scene, Callouts.Of(scene), axis);
             return narration.Mark(new Drawing(scene, layout).Draw(narration.Title, Callouts.Verdict(scene)));
         }
+    }
+
+    // A late request that changes nothing is how the design survived, but it leaves no mark of its own.
+    private static Func<TraceEvent, string?>? ExplainLateRequest(Trace trace)
+    {
+        var traffic = new Traffic(trace);
+        var late = trace.Strikes.Where(strike => strike.Fault.Kind is FaultKind.Delay)
+            .Select(strike => traffic.FlightOf(strike.Sent))
+            .FirstOrDefault();
+        if (late is not { Arrived: true } || traffic.IsResponse(late) || traffic.ChangesReceiver(late))
+            return null;
+        if (new Holdings(trace, colorOf: null).At(late.Message.To, late.Arrival.At) is not { Text: not null } held)
+            return null;
+        return happened => happened.Id == late.Arrival.Id ? $"{late.Receiver} still holds “{held.Label}”." : null;
     }
 }

@@ -68,6 +68,7 @@ internal static class SceneText
             .. callouts.Select(callout => callout.Number > 0 ? $"({callout.Number}) {callout.Text}" : callout.Text),
             Untold(scene, callouts),
             verdict?.Text,
+            verdict?.Caveat,
             .. scene.Lines.Select(line => Listed($"{Words.Name(line)} holds", scene.Bars(line).Select(Describe))),
             .. scene.Lines.Select(line =>
                 Listed($"{Words.Name(line)} decides by", scene.Variables(line).Select(Describe))),

@@ -23,7 +23,8 @@ internal sealed class Narrator(Trace trace, LifelineOptions options, Narration n
         }
 
         var facts = ExplainFailure();
-        var scene = Scene.Of(trace, options, facts).Naming(incidents);
+        var findings = facts is [] ? StillWaiting.OfUnservedUsers(trace.Whole) : facts;
+        var scene = Scene.Of(trace, options, findings).Naming(incidents);
         return Highlights.AddDecisions(facts is [] ? Highlights.AddEffects(scene) : scene);
     }
 

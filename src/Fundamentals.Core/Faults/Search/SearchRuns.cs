@@ -34,6 +34,9 @@ internal sealed class SearchRuns(
     /// <summary>Gets what the latest run has printed.</summary>
     public PrintedText Printed { get; private set; } = new();
 
+    /// <summary>Gets the seed and faults of each run that passed, so that a picture can replay one.</summary>
+    public List<(ulong Seed, FaultSchedule Schedule)> Survived { get; } = [];
+
     public Coverage Coverage { get; } = new();
 
     public GoalWatch Goals { get; } = new();
@@ -60,6 +63,8 @@ internal sealed class SearchRuns(
         LastSeed = seed;
         Failed = trial.Failure is null ? null : trial;
         Coverage.Add(trial);
+        if (trial is { Failure: null, CutShortBy: null })
+            Survived.Add((seed, schedule));
         if (Failed is null)
             status.CountPassedRun();
         else

@@ -7,18 +7,12 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
 
     public string OfAimed(AimedSearch search)
     {
-        var leftOut = Enum.GetValues<FaultKind>().Where(kind => !runs.Allows(kind)).ToList();
         List<string> lines = [Lead(Invariant($"in {runs.Count:N0} runs.")) + DescribePhases(search), .. Limits()];
-        if (leftOut.Count > 0)
-            lines.Add($"Never exercised: {string.Join(", ", leftOut)}.");
-        foreach (var (client, runCount) in Coverage.RunsCutShort)
-        {
-            lines.Add(Invariant($"{client} didn't catch an error, which cut {runCount:N0} of the runs short. ")
-                + $"To judge those to their end, add {client} with AddUser.");
-        }
-
-        return string.Join('\n', lines);
+        return string.Join('\n', lines.Concat(Gaps()));
     }
+
+    /// <summary>Lists what the pass leaves untested.</summary>
+    public IEnumerable<string> Caveats() => Gaps().Prepend(DescribeLongestFault());
 
     public string OfNemesis(NemesisOptions options, IReadOnlyDictionary<FaultKind, int> exercised)
     {
@@ -56,12 +50,29 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
         return parts.Count == 0 ? "" : $"\nIt tried {string.Join(", and ", parts)}.";
     }
 
-    private IEnumerable<string> Limits()
+    private IEnumerable<string> Gaps()
+    {
+        var leftOut = Enum.GetValues<FaultKind>().Where(kind => !runs.Allows(kind)).ToList();
+        if (leftOut.Count > 0)
+            yield return $"Never exercised: {string.Join(", ", leftOut)}.";
+        foreach (var (client, runCount) in Coverage.RunsCutShort)
+        {
+            yield return Invariant($"{client} didn't catch an error, which cut {runCount:N0} of the runs short. ")
+                + $"To judge those to their end, add {client} with AddUser.";
+        }
+    }
+
+    private string DescribeLongestFault()
     {
         var readsWrongClocks = runs.Allows(FaultKind.Skew) && calm.Trace.Nodes.Any(Coverage.HasReadClock);
         var clocks = readsWrongClocks ? $" Clocks were up to {Code.Words(Coverage.LargestSkew)} off." : "";
         var longest = Code.Words(Coverage.LongestFault);
-        yield return $"Faults lasted up to {longest}, so a longer timeout or lease is untested.{clocks}";
+        return $"Faults lasted up to {longest}, so a longer timeout or lease is untested.{clocks}";
+    }
+
+    private IEnumerable<string> Limits()
+    {
+        yield return DescribeLongestFault();
         if (Coverage.CountOf(FaultKind.Crash) > 0)
         {
             var fates = calm.Nodes.GroupBy(node => IsWiped(node) ? "wiped" : "kept", node => node.Name)
