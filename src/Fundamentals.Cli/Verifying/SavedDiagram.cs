@@ -18,7 +18,7 @@ internal static class SavedDiagram
         if (SvgOf(bundle) is not { } svg || bundle.Data.ContainsKey(MimeBundle.Html))
             return bundle;
         // A control's own text also describes its inputs.
-        var picture = ControlBundle.StateOf(bundle) is { } state ? ControlBundle.OutputsOf(state).FirstOrDefault() : bundle;
+        var picture = ControlBundle.StateOf(bundle) is { } state ? ControlBundle.StillOf(state) : bundle;
         var html = DiagramHtml.Of(new Diagram(svg, picture?.Text ?? ""));
         return bundle with { Data = bundle.Data.Add(MimeBundle.Html, html) };
     }

@@ -1,7 +1,5 @@
-using System.Collections;
 using System.Reflection;
 using System.Runtime.CompilerServices;
-using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Repairs;
 
@@ -13,7 +11,7 @@ internal sealed class SharedVariables
 {
     private const BindingFlags Fields = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
 
-    private readonly List<Variable> _variables = [];
+    private readonly List<CapturedVariable> _variables = [];
     private readonly HashSet<object> _owners = new(ReferenceEqualityComparer.Instance);
 
     public SharedVariables(object design)
@@ -42,47 +40,7 @@ internal sealed class SharedVariables
             if (field.FieldType.Name.StartsWith("Submission#", StringComparison.Ordinal))
                 Watch(field.GetValue(owner));
             else if (!field.Name.StartsWith('<'))
-                _variables.Add(new Variable(owner, field));
-        }
-    }
-
-    // Only collections are read through, because running a lazy query could do anything.
-    private static bool IsCollection(object? value) => value is Array
-        || (value is IEnumerable
-            && value.GetType().Namespace is "System.Collections.Generic" or "System.Collections.Concurrent");
-
-    private static object?[] ContentsOf(object? value) =>
-        IsCollection(value) ? [.. ((IEnumerable)value!).Cast<object?>()] : [value];
-
-    private sealed class Variable(object owner, FieldInfo member)
-    {
-        private readonly object?[] _before = ContentsOf(member.GetValue(owner));
-
-        public string Name => member.Name;
-
-        public bool HasChanged => !ContentsOf(member.GetValue(owner)).SequenceEqual(_before);
-
-        public bool IsFilledBy(Action run)
-        {
-            var original = member.GetValue(owner);
-            if (!IsCollection(original) || original!.GetType().GetConstructor(Type.EmptyTypes) is not { } constructor)
-                return false;
-            var substitute = constructor.Invoke(parameters: null);
-            member.SetValue(owner, substitute);
-            try
-            {
-                run();
-            }
-            catch (SimulationException)
-            {
-                // A design may need the items, as it does with a list of servers.
-            }
-            finally
-            {
-                member.SetValue(owner, original);
-            }
-
-            return ContentsOf(substitute).Length > 0;
+                _variables.Add(new CapturedVariable(owner, field));
         }
     }
 }

@@ -1,4 +1,5 @@
 // Reads a panel's outputs: what to announce, and how the reader was looking at them.
+import { element } from "../../dom";
 
 const MAX_TITLE = 200;
 
@@ -9,6 +10,12 @@ export function titleOf(panel: Element): string {
     ?? (picture?.getAttribute("alt") ?? picture?.ariaLabel)?.split("\n")[0]
     ?? [...panel.children].map((output) => (output as HTMLElement).innerText).join(" ");
   return text.replace(/\s+/g, " ").trim().slice(0, MAX_TITLE);
+}
+
+/** Offers an attack's failing run to a reader who can't make one. */
+export function foldedStill({ "image/svg+xml": svg = "", "text/plain": alt = "" }: Record<string, string>): HTMLElement {
+  const picture = element("img", { src: `data:image/svg+xml,${encodeURIComponent(svg)}`, alt, loading: "lazy" });
+  return element("details", { className: "still" }, element("summary", {}, "Show me a failing run"), picture);
 }
 
 const picturesOf = (panel: Element): ParentNode[] =>

@@ -38,6 +38,8 @@ public sealed class Service : Caller
 
     internal Func<object?>? ReadState { get; private set; }
 
+    internal IEnumerable<Handler> Handlers => _handlers.Values;
+
     /// <summary>Handles the requests of one type, as in <c>app.Map(async (Pay pay) => …)</c>.</summary>
     /// <param name="handler">
     /// Returns the response, which is "OK" if it returns nothing. If it throws, the caller gets an

@@ -1,0 +1,71 @@
+// What an attack offers after each run. Game.cs and Board.cs write it.
+
+/** The line that asks for a search, when it's among the picks. */
+export const SHOW_ME = "?";
+
+export interface Offer {
+  text: string;
+  /** The line to add to the picks. Only C# reads it. */
+  pick: string;
+}
+
+/** Something in the picture that can be clicked. */
+export interface Spot {
+  kind: "arrow" | "faint" | "bar";
+  text: string;
+  /** In the diagram's coordinates. */
+  line: [x1: number, y1: number, x2: number, y2: number];
+  offers: Offer[];
+}
+
+export interface Chip extends Offer {
+  /** Its message isn't sent in this run. */
+  isIdle: boolean;
+}
+
+/**
+ * - `calm`: nothing has been picked.
+ * - `faulty`: the design fails without any fault.
+ * - `broken`: the picks break a rule.
+ * - `holds`: every pick struck, no rule broke, and every user got an answer.
+ * - `unclear`: no rule broke, but that proves nothing, for the reason in the finding.
+ * - `unbroken`: a search found no way to break it.
+ */
+export type Status = "calm" | "faulty" | "broken" | "holds" | "unclear" | "unbroken";
+
+export interface Board {
+  goal: string;
+  status: Status;
+  finding: string;
+  isFromSearch: boolean;
+  lesson: string;
+  chips: Chip[];
+  spots: Spot[];
+  /** C# that replays this run. */
+  code: string;
+}
+
+/** A bar wins over the arrows that end on it, and a labeled arrow over a faint one. */
+const HANDICAP = { bar: -4, arrow: 0, faint: 3 };
+
+export interface Point {
+  x: number;
+  y: number;
+}
+
+export function distance({ x, y }: Point, { kind, line: [x1, y1, x2, y2] }: Spot): number {
+  const dx = x2 - x1;
+  const dy = y2 - y1;
+  const along = ((x - x1) * dx + (y - y1) * dy) / (dx * dx + dy * dy || 1);
+  const share = Math.max(0, Math.min(1, along));
+  return Math.hypot(x - x1 - share * dx, y - y1 - share * dy) + HANDICAP[kind];
+}
+
+/** How much farther than the nearest spot another may be, for the reader to be asked which they meant. */
+const TIE = 2;
+
+/** Finds what a click means. It gives several spots if they overlap there. */
+export function spotsNear(point: Point, spots: Spot[], reach: number): Spot[] {
+  const least = Math.min(...spots.map((spot) => distance(point, spot)));
+  return least < reach ? spots.filter((spot) => distance(point, spot) <= least + TIE) : [];
+}

@@ -1,0 +1,51 @@
+using Fundamentals.Charts;
+using Fundamentals.Faults;
+using Fundamentals.Simulator;
+
+namespace Fundamentals.Exercises;
+
+/// <summary>Options for <see cref="NetworkAttack"/>.</summary>
+public sealed record AttackOptions
+{
+    private static readonly FaultKind[] Clickable =
+        [FaultKind.Loss, FaultKind.Delay, FaultKind.Duplicate, FaultKind.Crash, FaultKind.Partition];
+
+    /// <summary>Gets the task, such as "Make Ann pay twice." Default: null, which lists the scenario's rules.</summary>
+    public string? Goal { get; init; }
+
+    /// <summary>
+    /// Gets the kinds of fault on the menu, in the order in which "Show me" tries them. Default: all that can be
+    /// clicked, which are Loss, Delay, Duplicate, Crash and Partition.
+    /// </summary>
+    public IReadOnlyList<FaultKind> Faults { get; init; } = Clickable;
+
+    /// <summary>Gets the users and nodes that never crash, and whose messages are left alone. Default: none.</summary>
+    public IReadOnlyList<string> Spared { get; init; } = [];
+
+    /// <summary>
+    /// Gets the runs that you expect. The first story that a run bears out supplies its captions, and its text appears
+    /// under the picture. A story's outcome is the broken rule with a capital letter, or else
+    /// <see cref="Simulation.Outcome"/>. Default: none, so every run gets plain facts.
+    /// </summary>
+    public IReadOnlyList<(Story Story, string Text)> Lessons { get; init; } = [];
+
+    /// <summary>
+    /// Gets a second scenario that the same faults strike, so that a lucky guess can't pass for a fix. It's drawn when
+    /// only it fails. Default: none.
+    /// </summary>
+    public Action<Simulation>? OtherScenario { get; init; }
+
+    /// <summary>Gets how runs are drawn, apart from their stories and verdicts. Default: the usual lifelines.</summary>
+    public LifelineOptions Picture { get; init; } = new();
+
+    internal void RequireClickableFaults(string parameter)
+    {
+        if (Faults.Count == 0 || Faults.Except(Clickable).Any())
+        {
+            throw new ArgumentException(
+                $"Faults is [{string.Join(", ", Faults)}]. List one or more of {string.Join(", ", Clickable)}. "
+                + "FaultSearch.Run tries the other kinds.",
+                parameter);
+        }
+    }
+}
