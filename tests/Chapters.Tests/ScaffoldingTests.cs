@@ -14,7 +14,8 @@ public sealed class ScaffoldingTests
     [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
     public void Cells_HaveBothTheTagAndTheMetadataOrNeither(string notebook) => Assert.Empty(
         from cell in NotebookDocument.Load(Book.PathOf(notebook)).Cells
-        where cell.HasTag(CodeCell.HideInputTag) != IsSourceHidden(cell)
+        let isFolded = cell.HasTag(CodeCell.HideInputTag) || cell.HasTag(CodeCell.OutputFirstTag)
+        where isFolded != IsSourceHidden(cell)
         select cell.Id);
 
     // VS Code shows a folded cell's first line, which is all that the setup cell has.

@@ -153,9 +153,18 @@ function stageChange(prompt: Block, earlier: Block[]): Block[] {
   return [
     { ...prompt, subject, elements: () => [...prompt.elements(), ...hints] },
     ...subject ? [subject] : [],
+    ...timerOf(prompt.owner),
     ...result && canRun ? [{ ...result, beats: () => undefined }] : [],
     { ...block("text", prompt.owner, answer), subject: prompt },
   ];
+}
+
+/** A task that has minutes of its own gets a timer, as an exercise does. */
+function timerOf(owner: HTMLElement): Block[] {
+  if (!owner.dataset.minutes) return [];
+  const place = owner.appendChild(element("div", { className: "help-buttons" }));
+  const beats = addTimer(place, Number(owner.dataset.minutes));
+  return [{ ...block("timer", owner, place), beats: () => beats }];
 }
 
 /** The code that "Change one thing" mentions first. The earliest cell that has a name is the one that declares it. */

@@ -77,6 +77,7 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
             IsHidden: cell.HasTag(CodeCell.HideInputTag) || CodeCell.IsSetup(cell.Source),
             string.Concat(cell.Outputs.Select(outputs.Render)))
         {
+            IsOutputFirst = cell.HasTag(CodeCell.OutputFirstTag),
             Guesses = CodeCell.GuessesOf(cell),
             Answer = AnswerOf(cell, problems),
             Purpose = CodeCell.PurposeOf(cell.Source),

@@ -16,6 +16,12 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
     /// <summary>The tag of cells whose code is shown on demand.</summary>
     public const string HideInputTag = "hide-input";
 
+    /// <summary>The tag of a cell that the reader plays with before reading its code.</summary>
+    public const string OutputFirstTag = "output-first";
+
+    /// <summary>Gets a value indicating whether its outputs come before its code.</summary>
+    public bool IsOutputFirst { get; init; }
+
     /// <summary>Gets the guesses to pick from, where the text asks what it will put out.</summary>
     public IReadOnlyList<string> Guesses { get; init; } = [];
 
@@ -84,12 +90,12 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
         var results = Outputs.Length == 0
             ? string.Empty
             : $"<div class=\"outputs{(answersQuestion ? " folded" : string.Empty)}\" role=\"group\" aria-label=\"Output of {Name}\">\n{Outputs}</div>\n";
+        var code = $"{input}\n<div class=\"tools\"></div>\n";
+        var answer = (answersQuestion ? Question() : string.Empty) + results;
         return $"""
             <div class="cell" role="group"{anchor} data-key="{Html.Escape(Key)}" aria-label="{Name}"{Host?.ToAttributes()}>
             {label}
-            {input}
-            <div class="tools"></div>
-            {(answersQuestion ? Question() : string.Empty)}{results}</div>
+            {(IsOutputFirst ? answer + code : code + answer)}</div>
 
             """;
     }

@@ -39,10 +39,7 @@ internal sealed class LearnerNotebook
                 reader._isInAnswer = false;
             return cell.Kind switch
             {
-                // The tour asks for its guesses in plain text, so the reader runs every cell that is on show.
-            CellKind.Code when name == WorkspaceContents.Tour && !cell.HasTag("hide-input") =>
-                cell.WithOutputs([], executionCount: null),
-            CellKind.Code => reader.Clear(cell),
+                CellKind.Code => reader.Clear(cell),
                 CellKind.Markdown => cell.WithSource(reader.Fold(links.RewriteMarkdown(cell.Source, published.Path))),
                 _ => cell,
             };
