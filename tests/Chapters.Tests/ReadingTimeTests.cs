@@ -43,7 +43,7 @@ public sealed class ReadingTimeTests
         var lines = cell.HasTag(CodeCell.HideInputTag) ? 0 : cell.Source.Split('\n').Count(HasText);
         var pictures = cell.Bundles()
             .Count(bundle => (bundle.TextOf("image/svg+xml") ?? bundle.TextOf("image/png")) is not null);
-        var controls = cell.Source.Contains("Interact(", StringComparison.Ordinal) ? 1 : 0;
+        var controls = cell.Source.AsSpan().Count("Interact(") + cell.Source.AsSpan().Count("NetworkAttack.Run(");
         return (lines / CodeLinesPerMinute) + (pictures * PictureMinutes) + (controls * ControlMinutes);
     }
 

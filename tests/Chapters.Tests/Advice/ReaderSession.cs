@@ -41,6 +41,9 @@ public abstract class ReaderSession(string notebook) : IAsyncLifetime
     /// <summary>Sets the controls of the last cell by their labels, as in <c>("Load", "70 requests/s")</c>.</summary>
     internal Task<ShownControls> MoveAsync(params (string Name, string Label)[] values) => _controls!.SetAsync(values);
 
+    /// <summary>Gets the last cell's attack, before any click.</summary>
+    internal ShownAttack Attack => new(_controls!);
+
     public async Task RunCellsAsync(params string[] cellIds)
     {
         foreach (var id in cellIds)

@@ -31,12 +31,24 @@ public sealed class ControlSweepTests
             var result = await session.RunAsync(cell.Source, 1, outputs.Add, TestContext.Current.CancellationToken);
             Assert.True(result.Succeeded, $"{cell.Id}: {result.Error?.Message}");
             foreach (var controls in ShownControls.In(session, outputs))
-                await SweepAsync(cell, controls);
+                await (controls.Inputs is [{ Board: not null }] ? AttackAsync(cell, new(controls)) : SweepAsync(cell, controls));
         }
     }
 
     private static bool HasControls(Cell cell) =>
         cell.Outputs.OfType<DisplayOutput>().Any(output => ControlBundle.StateOf(output.Data) is not null);
+
+    private static async Task AttackAsync(Cell cell, ShownAttack start)
+    {
+        Assert.True(start.Status is "calm", $"{cell.Id}: {start.Text}");
+        foreach (var (text, pick) in start.Offers)
+        {
+            var attacked = await start.AddAsync(pick);
+            Assert.False(attacked.Finding.Contains("didn't strike"), $"{cell.Id}: {text}");
+        }
+
+        Assert.True((await start.ShowMeAsync()).Status is "broken", $"{cell.Id} has a goal that no click reaches.");
+    }
 
     private static async Task SweepAsync(Cell cell, ShownControls start)
     {

@@ -1,4 +1,5 @@
 using System.Text.Json;
+using System.Text.Json.Nodes;
 using Fundamentals.Notebooks.Controls;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Session;
@@ -47,7 +48,7 @@ internal sealed class ShownControls(CSharpSession session, string id, MimeBundle
         return shown;
     }
 
-    internal sealed record Input(string Name, string[] Options, int Start, int Value);
+    internal sealed record Input(string Name, string[] Options, int Start, int Value, JsonObject? Board);
 
     internal sealed record Verdict(bool IsMet);
 
