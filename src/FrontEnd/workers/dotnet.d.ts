@@ -13,6 +13,7 @@ declare module "*/_framework/dotnet.js" {
   interface Builder {
     withOnConfigLoaded(change: (config: ReturnType<Runtime["getConfig"]>) => void): Builder;
     withModuleConfig(config: { onAbort(reason: unknown): void; onExit(code: number): void }): Builder;
+    withRuntimeOptions(options: string[]): Builder;
     withResourceLoader(load: (type: string, name: string) => Promise<Response> | null): Builder;
     create(): Promise<Runtime>;
   }

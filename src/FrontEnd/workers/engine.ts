@@ -41,7 +41,9 @@ const callbacks = {
 async function start(progress: string | null): Promise<Session> {
   const files = await downloadLibraries((loaded, total) => send({ type: "loading", loaded, total }));
   // Larger jiterpreter limits, a larger GC nursery and withInterpreterPgo make no measurable difference.
+  // A check spreads its time over thousands of methods, and compiling their traces costs more than it saves.
   const runtime = await dotnet
+    .withRuntimeOptions(["--no-jiterpreter-traces-enabled"])
     .withModuleConfig({ onAbort: fail, onExit: (code) => fail(`The .NET runtime exited (${code}).`) })
     .withResourceLoader((_, name) => files.has(name) ? Promise.resolve(responseOf(name, files.get(name)!)) : null)
     .create();

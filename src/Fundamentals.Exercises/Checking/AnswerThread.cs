@@ -19,6 +19,9 @@ internal sealed partial class AnswerThread(Action work, int maxWork, int maxWait
     /// <summary>Enough for any sensible recursion here, and so little that an endless one is over soon: unwinding it takes long.</summary>
     private const int StackBytes = 512 * 1024;
 
+    /// <summary>A simulation often pauses this long for the compiler, the collector or a busy machine.</summary>
+    private const int LooksBeforeWork = 100;
+
     private static readonly TimeSpan BetweenLooks = TimeSpan.FromMilliseconds(5);
 
     private static ulong Scratch = 1;
@@ -72,12 +75,12 @@ internal sealed partial class AnswerThread(Action work, int maxWork, int maxWait
 
     private StopReason? Accompany(Thread thread, Func<long>? progress)
     {
-        var (worked, waited, events) = (0, 0, 0L);
+        var (worked, waited, events, stalled) = (0, 0, 0L, 0);
         while (!thread.Join(BetweenLooks))
         {
             if (progress?.Invoke() is { } current && current != events)
             {
-                (worked, waited, events) = (0, 0, current);
+                (worked, waited, events, stalled) = (0, 0, current, 0);
                 continue;
             }
 
@@ -88,6 +91,9 @@ internal sealed partial class AnswerThread(Action work, int maxWork, int maxWait
                 continue;
             }
 
+            stalled++;
+            if (progress is not null && stalled <= LooksBeforeWork)
+                continue;
             work();
             if (++worked == maxWork)
                 return StopReason.Work;
