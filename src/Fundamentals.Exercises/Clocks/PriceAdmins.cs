@@ -37,12 +37,14 @@ internal sealed class PriceAdmins
             shoppers.Simulation.AddDurableService(city, design.Server);
     }
 
-    public void Add(string name, string city, int startMs, int euros, bool looksAgain)
+    public void Add(string name, string city, int startMs, int euros, bool looksAgain, TimeSpan firstFormOpenFor = default)
     {
         _unsavedEdits++;
+        var thinkTimes = new Queue<TimeSpan>([TimeScale.Max(firstFormOpenFor, _shoppers.ThinkTime)]);
         _shoppers.Simulation.AddUser(name, at: city, after: startMs.Milliseconds, async admin =>
         {
-            var edit = await _shoppers.Insist(admin, $"{name}'s edit in {city}", () => TryEdit(admin, euros));
+            var what = $"{name}'s edit in {city}";
+            var edit = await _shoppers.Insist(admin, what, () => TryEdit(admin, euros, thinkTimes));
             edit.Saved = _shoppers.Waits.Find(wait => wait.Client == admin);
             _unsavedEdits--;
             if (!looksAgain)
@@ -67,11 +69,11 @@ internal sealed class PriceAdmins
 
     private static int[] Tidy(int[]? prices) => [.. (prices ?? []).Distinct().Order()];
 
-    private async Task<PriceEdit> TryEdit(Client admin, int euros)
+    private async Task<PriceEdit> TryEdit(Client admin, int euros, Queue<TimeSpan> thinkTimes)
     {
         var hiddenFields = new Dictionary<string, object>();
         var edit = _rules.BeginEdit(Tidy(await _design.Load(admin, hiddenFields)), euros);
-        await admin.Delay(_shoppers.ThinkTime);
+        await admin.Delay(thinkTimes.Count > 0 ? thinkTimes.Dequeue() : _shoppers.ThinkTime);
         var isSaved = await _design.Save(admin, edit.Euros, hiddenFields);
         return isSaved ? edit : throw new UnavailableException("The save returned false.");
     }

@@ -16,6 +16,9 @@ internal static class PriceForm
     public const string Frankfurt = "Frankfurt", Tokyo = "Tokyo";
     public const int OpeningPrice = 600;
 
+    // The other seeds' failures are shorter to explain, so this story comes late.
+    private const int FormLeftOpenSeed = 20;
+
     public static readonly string[] Cities = [Frankfurt, Tokyo];
 
     private static Design Original => (LoadForm, SaveForm, CityServer);
@@ -83,6 +86,13 @@ internal static class PriceForm
 
             // He goes back to the opening price, so a price can't serve as its own version.
             admins.Add("Bob", Tokyo, bobStartsMs, OpeningPrice, looksAgain: true);
+        }
+        else if (shoppers.Simulation.Seed == FormLeftOpenSeed)
+        {
+            // While Mei's form is open, Ann saves from the same version, and Bob replaces Ann's price.
+            admins.Add("Mei", Frankfurt, startMs: 0, euros: 550, looksAgain: false, firstFormOpenFor: 14.Seconds);
+            admins.Add("Ann", Frankfurt, startMs: 1000, euros: 500, looksAgain: true);
+            admins.Add("Bob", Tokyo, startMs: 7000, euros: 450, looksAgain: true);
         }
         else
         {

@@ -1,4 +1,5 @@
 using Fundamentals.Exercises.Repairs;
+using Fundamentals.Faults;
 using Fundamentals.Simulator;
 using Design = System.Action<Fundamentals.Simulator.Service, Fundamentals.Exercises.ReplicatedLog>;
 
@@ -17,23 +18,36 @@ internal static class ExpiringLock
     // Job B's second request comes after Job A's first lease has ended, but during its renewed one.
     private static readonly TimeSpan UsualInterval = 3.5.Seconds;
 
+    private static readonly TimeSpan SecondJobStart = 1.Seconds;
+    private static readonly TimeSpan Stall = 59.5.Seconds;
+
     public static Exercise<Func<Design>> Repair() => new RepairIt<Design>(
         "7.4",
         "Make the lock expire",
-        "Each server applies an entry at a different time, and again after a restart. If Apply can't look at a "
-            + "clock, how else can it learn that time has passed?",
-        "Let a server measure the lease on its own clock, outside Apply, and commit a command when it's over. That "
-            + "command can be late, or come from a server that has missed a renewal, so it must say which grant it "
-            + "means.",
+        "Each server applies an entry at a different time, and again after a restart. If no result of Apply may "
+            + "depend on a clock, how else can it learn that time has passed?",
+        "Let a server measure the lease on its own clock, and commit a command when it's over. That command can be "
+            + "late, or come from a server that has missed a renewal, so it must say which grant it means.",
         "Save app.Time.GetTimestamp() whenever Apply grants the lock. Before committing a job's request, commit "
             + "Expire(token) if app.Time.GetElapsedTime says that the lease is over. Apply frees the lock only if "
             + "that token is still the current one.")
     {
         Original = LockServer,
         Scenario = RunNight,
+        StagedFaults =
+        [
+            StallUntilAfterGrant(LockCluster.Oslo, startOfA: 59.Seconds, startOfB: 60.Seconds),
+            StallUntilAfterGrant(LockCluster.Tokyo, startOfA: 60.Seconds, startOfB: 59.Seconds),
+        ],
         Promise = "every job gets the lock, never during another's lease, and the servers agree",
         WhenSolved = "One server's clock may propose that a lease is over, but only the log can decide it.",
     };
+
+    // A minute of one server's commits lands at once, just after the other server has granted the lock.
+    private static FaultSchedule StallUntilAfterGrant(string server, TimeSpan startOfA, TimeSpan startOfB) => new(
+        new ScheduledFault(Fault.StartLate("Job A", startOfA), TimeSpan.Zero),
+        new ScheduledFault(Fault.StartLate("Job B", startOfB - SecondJobStart), TimeSpan.Zero),
+        new ScheduledFault(Fault.Hold([server], [LockCluster.Raft]), TimeSpan.Zero, Stall));
 
     private static void LockServer(Service app, ReplicatedLog log)
     {
@@ -57,7 +71,7 @@ internal static class ExpiringLock
         _ = new LockCluster(shoppers, design);
         var jobs = new LockJobs(shoppers, isImpatient ? ImpatientInterval : UsualInterval);
         sim.AddUser("Job A", jobs.RunFirst);
-        sim.AddUser("Job B", after: 1.Seconds, jobs.RunSecond);
+        sim.AddUser("Job B", after: SecondJobStart, jobs.RunSecond);
         shoppers.Run();
     }
 

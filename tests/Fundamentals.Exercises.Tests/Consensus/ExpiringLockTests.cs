@@ -28,6 +28,7 @@ public sealed class ExpiringLockTests() : RepairTests<LockDesign>(Chapter07.Expi
         ["an expiry without a token"] = (Early, Run<WithoutToken>()),
         ["an expiry by name, after catching up"] = (Early, Run<ByNameAfterCatchingUp>()),
         ["an expiry by name, with a margin"] = (Early, Run<ByNameAfterCatchingUp>(leaseSeconds: 10)),
+        ["counting ticks in the log"] = (Early, CountTicks),
         ["a lease that is a little too short"] = (Early, Run<OnDemand>(leaseSeconds: 2.9)),
         ["a lease that outlasts the deadline"] = (Unserved, Run<OnDemand>(leaseSeconds: 200)),
         ["a timer only on the granting server"] = (Unserved, Run<TimerOnGrantingServer>()),
@@ -71,6 +72,30 @@ public sealed class ExpiringLockTests() : RepairTests<LockDesign>(Chapter07.Expi
     private static LockDesign Run<TServer>(double leaseSeconds = 3)
         where TServer : OnDemand, new() =>
         (app, log) => new TServer { App = app, Log = log, Lease = leaseSeconds.Seconds }.Start();
+
+    private static void CountTicks(Service app, ReplicatedLog log)
+    {
+        const int TicksPerLease = 5;
+        string? holder = null;
+        var token = 0;
+        List<Tick> ticks = [];
+        log.OnCommit(command =>
+        {
+            if (command is Tick tick)
+                ticks.Add(tick);
+            if (ticks.Count(command.Equals) == TicksPerLease)
+                holder = null;
+            if (command is not TakeLock take || (holder is not null && holder != take.Job))
+                return 0;
+            holder = take.Job;
+            ticks.Clear();
+            return ++token;
+        });
+        app.Map((string job) => log.Commit(new TakeLock(job)));
+        app.Every(1.Seconds, async () => await log.Commit(new Tick(app.Name)));
+    }
+
+    private sealed record Tick(string Server);
 
     private sealed record TakeLock(string Job, long Ticks = 0);
 
