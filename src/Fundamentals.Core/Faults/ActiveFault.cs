@@ -4,6 +4,9 @@ namespace Fundamentals.Faults;
 internal sealed class ActiveFault(FaultInjector injector, int number, Fault fault, TimeSpan since) : IDisposable
 {
     private int _untilStrike = fault.Aim?.Number ?? 0;
+    private readonly string? _requestName = fault.AimedRequest;
+    private int _requestsSeen;
+    private long _awaitedRequest = -1;
 
     public int Number => number;
 
@@ -15,6 +18,9 @@ internal sealed class ActiveFault(FaultInjector injector, int number, Fault faul
 
     /// <summary>Gets or sets whether an aimed fault caused it, and so would cause it again in a replay.</summary>
     public bool IsConsequence { get; set; }
+
+    /// <summary>Gets or sets whether an aimed fault has struck its message.</summary>
+    public bool HasStruck { get; set; }
 
     /// <summary>Gets or sets how many requests a period of errors has refused.</summary>
     public int Refusals { get; set; }
@@ -37,11 +43,17 @@ internal sealed class ActiveFault(FaultInjector injector, int number, Fault faul
     /// <summary>Counts a message if an aimed fault names it, and says whether it's the one to strike.</summary>
     public bool Strikes(Link link, Message message)
     {
-        if (_untilStrike == 0 || Fault.Nodes[0] != message.From || Fault.Others[0] != message.To)
+        if (_untilStrike == 0)
+            return false;
+        if (_requestName is not null && Fault.Others[0] == message.From && Fault.Nodes[0] == message.To)
+            CountRequest(message);
+        if (Fault.Nodes[0] != message.From || Fault.Others[0] != message.To)
             return false;
         var canStrike = Fault.Kind is not FaultKind.Error || CallErrors.CanStrike(Fault, link, message);
         var isCounted = Fault.Aim?.Message is { } name ? HasName(message.Body, name) : canStrike;
-        if (isCounted)
+        if (message.Request == _awaitedRequest)
+            _untilStrike = 0;
+        else if (isCounted)
             _untilStrike--;
         return _untilStrike == 0 && canStrike;
     }
@@ -53,6 +65,15 @@ internal sealed class ActiveFault(FaultInjector injector, int number, Fault faul
     // A fault can also name an HTTP message by its type, to count the messages of every path.
     private static bool HasName(object body, string name) =>
         name == Fault.NameOf(body) || (body is INamedBody && name == BodyType.NameOf(body));
+
+    private void CountRequest(Message request)
+    {
+        if (!HasName(request.Body, _requestName!))
+            return;
+        _requestsSeen++;
+        if (_requestsSeen == Fault.Aim!.Value.Number && request.Request > 0)
+            _awaitedRequest = request.Request;
+    }
 
     private bool Crosses(string from, string to) => Nodes.Contains(SideOf(from)) && Others.Contains(SideOf(to));
 

@@ -3,6 +3,8 @@ namespace Fundamentals.Faults;
 /// <summary>An immutable description of a fault. See <see cref="FaultInjector"/> for the effect of each kind.</summary>
 public sealed partial record Fault
 {
+    private const string ResponsePrefix = "response to ";
+
     private Fault(FaultKind kind, IEnumerable<string> nodes, IEnumerable<string>? others = null)
     {
         ArgumentNullException.ThrowIfNull(nodes);
@@ -48,8 +50,14 @@ public sealed partial record Fault
     /// <summary>Gets whether a late start is that of a service's jobs, instead of a user's.</summary>
     internal bool IsForJobs { get; private init; }
 
-    /// <summary>Gets the quoted request whose response it struck in a search. Only its description uses this.</summary>
-    internal string? RespondsTo { get; init; }
+    /// <summary>Gets the name of the request at whose response it's aimed, or null.</summary>
+    internal string? AimedRequest =>
+        Aim?.Message is { } name && name.StartsWith(ResponsePrefix, StringComparison.Ordinal)
+            ? name[ResponsePrefix.Length..]
+            : null;
+
+    /// <summary>Gets the quoted request at whose response it's aimed, or null.</summary>
+    internal string? RespondsTo => AimedRequest is { } request ? Quote(request, Aim!.Value.Number) : null;
 
     /// <inheritdoc cref="FaultInjector.Partition(IEnumerable{string}, IEnumerable{string})"/>
     public static Fault Partition(IEnumerable<string> group, IEnumerable<string> others) =>
@@ -95,9 +103,10 @@ public sealed partial record Fault
     /// <param name="from">The sender.</param>
     /// <param name="to">The receiver.</param>
     /// <param name="message">
-    /// Its text if it's a string or a bool, and otherwise the name of its type. Default: any message.
+    /// Its text if it's a string or a bool, and otherwise the name of its type. <c>"response to Save"</c> names the
+    /// response to a <c>Save</c> request, whatever its value. Default: any message.
     /// </param>
-    /// <param name="number">Which of those messages, from 1.</param>
+    /// <param name="number">Which of those messages, or the response to which of those requests, from 1.</param>
     public static Fault LoseMessage(string from, string to, string? message = null, int number = 1) =>
         Aimed(FaultKind.Loss, from, to, TimeSpan.Zero, message, number);
 
@@ -211,6 +220,9 @@ public sealed partial record Fault
         ArgumentOutOfRangeException.ThrowIfLessThan(number, 1);
         return new(kind, [from], [to]) { Delay = Require.NotNegative(delay, nameof(delay)), Aim = (message, number) };
     }
+
+    /// <summary>Aims the same fault at the response to a request, which is counted from 1.</summary>
+    internal Fault AimAtResponseTo(string request, int number) => this with { Aim = (ResponsePrefix + request, number) };
 
     internal static string Quote(string? message, int number) =>
         (message is null ? "message" : $"“{message}”") + (number > 1 ? $" no. {number}" : "");

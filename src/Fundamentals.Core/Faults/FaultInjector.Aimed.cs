@@ -51,6 +51,7 @@ public sealed partial class FaultInjector
             if (!isDue || Combine(decision, aimed.Fault) is not { } combined)
                 continue;
             decision = combined;
+            aimed.HasStruck = true;
             Apply(aimed.Fault, link, message, sent);
             var delay = decision.RepeatedAfter is { } repeat ? decision.ExtraDelay + repeat : aimed.Fault.Delay;
             AllowRecovery(_runLength, _simulation.Now + delay);
@@ -58,6 +59,10 @@ public sealed partial class FaultInjector
 
         return decision;
     }
+
+    /// <summary>Says whether a fault has begun, and has met its message if it's aimed at one.</summary>
+    internal bool HasStruck(Fault fault) =>
+        _history.Exists(begun => begun.Fault.Equals(fault) && (fault.Aim is null || begun.HasStruck));
 
     /// <summary>Notes when a fault will be over. See <see cref="FaultSchedule.RunLength"/>.</summary>
     internal void AllowRecovery(TimeSpan? runLength, TimeSpan end)

@@ -21,8 +21,19 @@ public sealed partial class FaultInjector
     public IReadOnlyList<Fault> Active => [.. _active.Select(active => active.Fault)];
 
     /// <summary>Gets every fault so far with its start time and duration, as a schedule that can be replayed.</summary>
-    public FaultSchedule Schedule => new(_history.Where(past => !past.IsConsequence)
-        .Select(past => new ScheduledFault(past.Fault, past.Since, past.Ended - past.Since)));
+    public FaultSchedule Schedule => new(ListFaults());
+
+    internal List<ScheduledFault> ListFaults()
+    {
+        List<ScheduledFault> faults = [];
+        foreach (var past in _history)
+        {
+            if (!past.IsConsequence)
+                faults.Add(new(past.Fault, past.Since, past.Ended - past.Since));
+        }
+
+        return faults;
+    }
 
     /// <summary>
     /// Partitions the network between two groups, in both directions. A message is lost if the partition is active when

@@ -92,6 +92,19 @@ public sealed class FaultSchedule
         }
     }
 
+    /// <summary>
+    /// Checks that a run had every one of these faults. After a change to the design, a fault's message may no longer
+    /// be sent, and then a run that passes shows nothing.
+    /// </summary>
+    /// <param name="simulation">The finished simulation in which the schedule was installed.</param>
+    /// <exception cref="SimulationException">A fault never met its message, or the run ended before it.</exception>
+    public void AssertStruck(Simulation simulation)
+    {
+        ArgumentNullException.ThrowIfNull(simulation);
+        if (DescribeMisses(simulation) is { } misses)
+            throw new SimulationException(misses);
+    }
+
     /// <summary>Returns a C# expression that creates this schedule.</summary>
     public string ToCode()
     {
@@ -109,6 +122,16 @@ public sealed class FaultSchedule
 
     /// <summary>Returns the schedule as C# code.</summary>
     public override string ToString() => ToCode();
+
+    /// <summary>Says which faults never struck in a run and what to do about it, or returns null if all did.</summary>
+    internal string? DescribeMisses(Simulation simulation)
+    {
+        var missed = Faults.Select(each => each.Fault).Where(fault => !simulation.Faults.HasStruck(fault)).ToList();
+        if (missed.Count == 0)
+            return null;
+        return $"This run doesn't show that the bug is fixed, because {(missed.Count == 1 ? "a fault" : "some faults")} "
+            + $"never struck: {string.Join("; ", missed)}. Search the changed design again with FaultSearch.Run.";
+    }
 
     // A node may send a message or read its clock as it starts, so these faults mustn't queue behind that.
     private static bool MustPrecedeStarts(Fault fault, Simulation simulation)

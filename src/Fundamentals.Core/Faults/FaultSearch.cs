@@ -73,7 +73,10 @@ public sealed partial class FaultSearch
     /// <param name="scenarioCode">How the regression test names the scenario. The compiler fills this in.</param>
     /// <exception cref="ArgumentException">The scenario doesn't run the simulation, or can't take the faults.</exception>
     /// <exception cref="InvalidOperationException">The scenario keeps state between calls.</exception>
-    /// <exception cref="SimulationException">The model has a mistake, such as a request without a handler.</exception>
+    /// <exception cref="SimulationException">
+    /// The model has a mistake, such as a request without a handler, or a run exceeds its
+    /// <see cref="Simulation.AllowEventsUpTo">limit on events</see>.
+    /// </exception>
     public static FaultSearch Run(
         Action<Simulation> scenario, NemesisOptions? faults = null, int? seeds = null,
         IReadOnlyCollection<FaultKind>? without = null, CancellationToken cancellationToken = default,
@@ -100,17 +103,28 @@ public sealed partial class FaultSearch
 
     /// <summary>Runs another scenario, such as the repaired design, with the same seed and faults.</summary>
     /// <param name="scenario">The scenario. It must have the nodes that the faults name.</param>
-    /// <returns>The finished simulation, ready to be drawn.</returns>
+    /// <returns>
+    /// The finished simulation, ready to be drawn. If it passes although a fault never struck, its
+    /// <see cref="Simulation.Warnings"/> say so.
+    /// </returns>
     public Simulation Replay(Action<Simulation> scenario)
     {
         ArgumentNullException.ThrowIfNull(scenario);
         var sim = SearchRuns.Create(_shown.Seed, Schedule);
         sim.RecordState();
         scenario(sim);
+        if (sim.Violation is null && Schedule.DescribeMisses(sim) is { } misses)
+        {
+            sim.Guard.Warnings.Add(cause: "missed faults", misses);
+            sim.Guard.Warnings.Flush();
+        }
+
         return sim;
     }
 
-    /// <summary>Returns the source code of an xUnit test that fails until the bug is fixed.</summary>
+    /// <summary>
+    /// Returns the source code of an xUnit test that fails until the bug is fixed, and also if a fault never strikes.
+    /// </summary>
     /// <param name="name">The test's name.</param>
     /// <exception cref="InvalidOperationException">No run failed.</exception>
     public string ToTest(string name = "Scenario_ShortestFailingSchedule_Passes")
@@ -124,6 +138,8 @@ public sealed partial class FaultSearch
             check += "\n    Assert.Null(sim.Violation);";
         if (failure.StartsWith(CalmRun.NobodyIsServed, StringComparison.Ordinal))
             check += "\n    Assert.Contains(sim.Clients, client => client.IsServed is true);";
+        if (Schedule.Faults.Count > 0)
+            check += "\n    schedule.AssertStruck(sim);";
         return $$"""
             [Fact]
             public void {{name}}()
@@ -149,9 +165,13 @@ public sealed partial class FaultSearch
 
     /// <summary>Runs one of a check's searches. A pass leaves the count in view, for the next to continue.</summary>
     internal static FaultSearch RunInCheck(
-        Action<Simulation> scenario, SearchStatus status, int? seeds, IReadOnlyCollection<FaultKind>? without = null)
+        Action<Simulation> scenario, SearchStatus status, int? seeds, IReadOnlyCollection<FaultKind>? without = null,
+        bool isRepair = false)
     {
-        var runs = new SearchRuns(ReturningNull(scenario), without ?? [], status, CancellationToken.None);
+        var runs = new SearchRuns(ReturningNull(scenario), without ?? [], status, CancellationToken.None)
+        {
+            IsForRepair = isRepair,
+        };
         return RunQuietly(runs, Search, keepsCount: true);
 
         FaultSearch Search() =>

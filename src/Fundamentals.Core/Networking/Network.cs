@@ -112,7 +112,10 @@ public sealed partial class Network
         ArgumentNullException.ThrowIfNull(name);
         if (_endpoints.TryGetValue(name, out var endpoint))
             return endpoint;
-        var problem = $"There is no node or client named '{name}'. Known: {string.Join(", ", _names)}.";
+        var problem = _names.Count > 0
+            ? $"There is no node or client named '{name}'. Known: {string.Join(", ", _names)}."
+            : $"There is no node or client named '{name}', because none has been added yet. If one function adds the "
+                + "nodes and runs them, stage a fault before it with sim.At(TimeSpan.Zero, () => sim.Faults.Begin(…)).";
         throw new ArgumentException(problem, nameof(name))
         {
             Data = { [nameof(Diagnosis.AdviceIn)] = $"Check the name, or add the node. {problem}" },

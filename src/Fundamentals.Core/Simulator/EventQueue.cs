@@ -45,6 +45,7 @@ internal sealed class ScheduledAction(Action action, string? who = null, Client?
 /// </remarks>
 internal sealed class EventQueue
 {
+    private const int CountThatFitsInCache = 64;
     private const int Arity = 4;
     private const int SlotBits = 26;
     private const int MaximumCount = 1 << SlotBits;
@@ -125,7 +126,7 @@ internal sealed class EventQueue
     /// </summary>
     private void PrefetchFirst()
     {
-        if (Count > 0)
+        if (Count > CountThatFitsInCache)
             _prefetched = _slots[_heap[0].Order & (MaximumCount - 1)].Event.IsLive(revision: 0);
     }
 

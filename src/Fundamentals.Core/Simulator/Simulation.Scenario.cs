@@ -28,7 +28,11 @@ public sealed partial class Simulation
     /// true although it must be <see cref="Eventually"/>, or else an assertion that failed in a service. It's null if
     /// all is well.
     /// </summary>
-    public string? Violation => Trace.Invariants?.Violation?.What ?? FailedAssertions.FirstIn(Nodes);
+    public string? Violation =>
+        Trace.Invariants?.Violation?.What ?? (HasErrors ? FailedAssertions.FirstIn(Nodes) : null);
+
+    /// <summary>Gets or sets whether any service has thrown. A check asks for the violation after every event.</summary>
+    internal bool HasErrors { get; set; }
 
     internal Invariants Rules => Trace.Invariants ??= new(this);
 

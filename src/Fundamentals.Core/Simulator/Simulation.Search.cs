@@ -17,6 +17,9 @@ public sealed partial class Simulation
 
     internal GoalWatch? GoalWatch { get; set; }
 
+    /// <summary>Gets or sets what stops a runaway model, or null outside a search or an exercise's check.</summary>
+    internal RunLimit? Limit { get; set; }
+
     /// <summary>Gets the goal that was false when the run should have ended, and for how much longer it was.</summary>
     internal (string Goal, TimeSpan Length)? GoalWait { get; private set; }
 
@@ -50,6 +53,19 @@ public sealed partial class Simulation
     /// The longest fault, which the search also tries. Must be positive. Default: twice the run's length.
     /// </param>
     public void AssumeFaultsLastUpTo(TimeSpan longest) => LongestFault = Require.Positive(longest, nameof(longest));
+
+    /// <summary>
+    /// Raises the limit at which a <see cref="FaultSearch"/> takes a run for a runaway and throws. One step may send a
+    /// hundredth as many messages. Outside a search, only <see cref="SimulationOptions.EventBudget"/> applies.
+    /// </summary>
+    /// <param name="count">The most events in one run, from 1 to 10 million. Default: 250,000.</param>
+    public void AllowEventsUpTo(long count)
+    {
+        ArgumentOutOfRangeException.ThrowIfLessThan(count, 1);
+        ArgumentOutOfRangeException.ThrowIfGreaterThan(count, new SimulationOptions().EventBudget);
+        if (Limit is not null)
+            Limit = new RunLimit(this, count);
+    }
 
     internal bool IsUser(string name) => _users.Contains(name);
 

@@ -36,7 +36,7 @@ public sealed partial class Simulation
     /// </exception>
     public T? StateOf<T>(string service)
     {
-        var host = Nodes.Find(node => node.Name == service)?.Service
+        var host = FindNode(service)?.Service
             ?? throw MistakeInRule($"Check the name, or add the service first. There is no service named '{service}'.");
         if (host.App is not { } app || host.IsInStartup)
         {
@@ -98,6 +98,17 @@ public sealed partial class Simulation
                 throw MistakeInRule($"Allow for null, as with ?. or sim.IsUp. A crash has wiped {_wiped.Node.Name}.");
             }
         };
+    }
+
+    internal Node? FindNode(string name)
+    {
+        for (var i = 0; i < Nodes.Count; i++)
+        {
+            if (Nodes[i].Name == name)
+                return Nodes[i];
+        }
+
+        return null;
     }
 
     private SimulationException MistakeInRule(string advice) => Guard.Diagnosis.OfMistake(advice, nameof(StateOf));

@@ -334,6 +334,7 @@ public sealed partial class Simulation : TimeProvider
                 Trace.Observer?.OnStepEnded();
                 Trace.Invariants?.Check();
                 AfterEvent?.Invoke();
+                Limit?.Check();
             }
 
             Guard.ThrowIfFailed();

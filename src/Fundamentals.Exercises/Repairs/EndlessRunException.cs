@@ -55,6 +55,13 @@ internal sealed class EndlessRunException : SimulationException
                 throw new EndlessRunException(sentence, sim, instant);
             }
 
+            if (sim.Limit?.Excess is { } excess)
+            {
+                var sentence = $"Your code {excess}, so the check stopped it at {Words.Time(sim.Now)}. "
+                    + "Look for a list that keeps growing, or a loop that never ends or needs a longer delay.";
+                throw new EndlessRunException(sentence, sim, start);
+            }
+
             if (sim.EventCount - start.Events >= sim.Options.EventBudget)
                 throw OfBusyRun(sim, start);
         };

@@ -38,6 +38,7 @@ public sealed class PriceFormRepairTests() : RepairTests<Parts>(Chapter05.Repair
         ["the price as its own version"] =
             (Vanishes, Browse(db => Number(db, (save, held) => save.Form.Prices[0] == held.Euros), Owner, Owner)),
         ["a vector on the server"] = (Vanishes, Browse(KeepSiblingsByTheServersVector)),
+        ["stamping a save with the form's vector"] = (Vanishes, Browse(StampWithTheFormsVector)),
         ["siblings without an idempotency key"] = (Lingers, Browse(db => KeepSiblings(db, (_, _) => true))),
         ["siblings that expire"] = (Vanishes, Browse(DropSiblingsAfterHalfAnHour)),
         ["never forgetting a replaced price"] = (Vanishes, Browse(db => KeepSets(db, removesReplaced: true))),
@@ -73,6 +74,15 @@ public sealed class PriceFormRepairTests() : RepairTests<Parts>(Chapter05.Repair
 
         Assert.Contains("Second goal met", verdict);
         Assert.Contains("again: both cities show 500 € and 600 €", verdict);
+    }
+
+    [Fact]
+    public void Check_AListThatKeepsDoubling_StopsAtItsFirstHugeBurst()
+    {
+        var result = Check(Browse(DoubleThePrices));
+
+        Assert.Equal(CheckStatus.Wrong, result.Status);
+        Assert.Contains("messages in one step", result.Message);
     }
 
     private static Parts Browse(Action<Service> server, string? loadFrom = null, string? saveTo = null)
@@ -140,6 +150,39 @@ public sealed class PriceFormRepairTests() : RepairTests<Parts>(Chapter05.Repair
             db.Every(period, () => { held = held.Write(held.Context, db.Name, held.Values.Min()); });
     }
 
+    private static void StampWithTheFormsVector(Service db)
+    {
+        Stamped[] held = [new(600, VectorClock.Zero)];
+        db.Map("load", () => new Form(
+            [.. held.Select(price => price.Euros)],
+            held.Aggregate(VectorClock.Zero, (seen, price) => seen.Merge(price.Stamp))));
+        db.Map((Save save) =>
+        {
+            Keep([new(save.Euros, ((VectorClock)save.Form.Version).Increment(db.Name))]);
+            return true;
+        });
+        db.Map((Stamped[] theirs) => Keep(theirs));
+        Gossip(db, () => held);
+
+        void Keep(Stamped[] prices)
+        {
+            var all = held.Union(prices).ToList();
+            held = [.. all.Where(price => !all.Exists(other => price.Stamp.HappenedBefore(other.Stamp)))];
+        }
+    }
+
+    private static void DoubleThePrices(Service db)
+    {
+        var copies = 1;
+        KeepToItself(db);
+        db.Map("copy", () => { copies++; });
+        db.Every(5.Seconds, () =>
+        {
+            for (var copy = 0; copy < copies; copy++)
+                db.Send(db.Name == Owner ? "Tokyo" : Owner, "copy");
+        });
+    }
+
     private static void KeepSiblingsOncePerForm(Service db)
     {
         var keys = new HashSet<double>();
@@ -181,6 +224,8 @@ public sealed class PriceFormRepairTests() : RepairTests<Parts>(Chapter05.Repair
     private sealed record Form(int[] Prices, object Version);
 
     private sealed record Save(int Euros, Form Form, double Key);
+
+    private sealed record Stamped(int Euros, VectorClock Stamp);
 
     private sealed record Numbered(int Euros, int Version);
 

@@ -19,6 +19,37 @@ public sealed class AimedFaultTests
         Assert.Equal([onTime + 5.Seconds, onTime + 7.Seconds], arrivals);
     }
 
+    [Fact]
+    public void LoseMessage_AimedAtAResponse_CountsOnlyRequestsOfThatName()
+    {
+        var sim = new Simulation(seed: 1);
+        List<bool> wasServed = [];
+        sim.AddDurableService("store", store => store.Map((string _) => true));
+        sim.AddUser("Ann", async ann =>
+        {
+            foreach (var request in (string[])["save", "load", "save", "save"])
+            {
+                var call = await Task.WhenAny(ann.Call("store", request));
+                wasServed.Add(call.Exception is null);
+            }
+        });
+        sim.Faults.Begin(Fault.LoseMessage("store", "Ann", "response to save", number: 2));
+
+        sim.Run();
+
+        Assert.Equal([true, true, false, true], wasServed);
+    }
+
+    [Fact]
+    public void Begin_BeforeAnyNodeIsAdded_SaysHowToStageIt()
+    {
+        var sim = new Simulation(seed: 1);
+
+        var error = Assert.Throws<ArgumentException>(() => sim.Faults.Begin(Fault.LoseMessage("api", "store")));
+
+        Assert.Contains("sim.At(TimeSpan.Zero", error.Message);
+    }
+
     private static List<TimeSpan> ArrivalsUnder(Fault[] faults)
     {
         var sim = new Simulation(seed: 1);

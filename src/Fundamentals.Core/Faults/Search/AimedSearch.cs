@@ -10,7 +10,6 @@ internal sealed class AimedSearch
     private const int SeedsForServices = 100;
     private const int SeedsForStateMachines = 1000;
 
-    private readonly ILookup<Series, int> _usualNumbers;
     private readonly NewSituations _situations;
 
     public AimedSearch(SearchRuns runs, Simulation calm, int? seeds)
@@ -24,7 +23,6 @@ internal sealed class AimedSearch
         Baseline = runs.Try(seed: 1, new FaultSchedule { RunLength = Scale.RunLength }).Simulation;
         Menu = new FaultMenu(Baseline, Scale, runs);
         Targets = TargetFinder.Find(Baseline, TimeSpan.Zero, TimeSpan.MaxValue);
-        _usualNumbers = Targets.ToLookup(target => target.Series, target => target.Number);
         _situations = new NewSituations(this);
         _situations.Observe(Baseline, faults: []);
         Starts = new LateStarts(this);
@@ -37,7 +35,6 @@ internal sealed class AimedSearch
         new SingleFaults(this),
         new WrongClocks(this),
         new EverydayPairs(this),
-        new TroubledRecoveries(this),
         new SlowRaces(this),
         new LaggingNodes(this),
         _situations,
@@ -95,9 +92,6 @@ internal sealed class AimedSearch
     /// <summary>Makes a run whose failure wouldn't count as a bug.</summary>
     public Trial Probe(ScheduledFault fault, string[] ignoredRules) =>
         Runs.Run(seed: 1, new FaultSchedule(fault) { RunLength = Scale.RunLength, IgnoredRules = ignoredRules });
-
-    /// <summary>Says whether a message or step happens only after a fault, as a retry does.</summary>
-    public bool IsRecovery(Target target) => !_usualNumbers[target.Series].Contains(target.Number);
 
     /// <summary>Runs a fault, and lists what a second one can strike from a given time on.</summary>
     public List<Target> TargetsAfter(ScheduledFault first, TimeSpan since) =>

@@ -47,7 +47,7 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
         {
             shrinking.Run();
             _best = Record(shrinking.Best.Schedule.Faults);
-            _best = Record(Faults.Select(NameRequest));
+            AimAtResponses();
         }
 
         if (!failsAgain || _best.Failure is null)
@@ -109,8 +109,26 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
     private static int CountFleetingStates(Trial trial) =>
         trial.Simulation.Trace.States.CountBy(change => (change.Node, change.At)).Count(instant => instant.Value > 1);
 
-    // A response's own name, such as "OK" or "int", says little.
-    private ScheduledFault NameRequest(ScheduledFault scheduled)
+    // A response's own name, such as "true" or "int", says little, and a repair often changes it.
+    private void AimAtResponses()
+    {
+        for (var index = 0; index < Faults.Count; index++)
+        {
+            var reaimed = AimAtResponse(Faults[index]);
+            if (reaimed == Faults[index])
+                continue;
+
+            // A duplicated request has two responses, and the new aim always strikes the first.
+            var trial = Record([.. Faults.Take(index), reaimed, .. Faults.Skip(index + 1)]);
+            if (trial.Failure is not null && StruckMessagesOf(trial).SequenceEqual(StruckMessagesOf(_best)))
+                _best = trial;
+        }
+    }
+
+    private static IEnumerable<long> StruckMessagesOf(Trial trial) =>
+        trial.Simulation.Trace.Strikes.Select(strike => strike.Sent.Id);
+
+    private ScheduledFault AimAtResponse(ScheduledFault scheduled)
     {
         var trace = _best.Simulation.Trace;
         if (trace.Strikes.Find(strike => strike.Fault == scheduled.Fault).Sent.Message is not { Request: > 0 } struck)
@@ -122,7 +140,7 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
             return scheduled;
         var name = Fault.NameOf(request.Body);
         var number = opposite.Count(message => message.Id <= request.Id && Fault.NameOf(message.Body) == name);
-        return scheduled with { Fault = scheduled.Fault with { RespondsTo = Fault.Quote(name, number) } };
+        return scheduled with { Fault = scheduled.Fault.AimAtResponseTo(name, number) };
     }
 
     private Trial Record(IEnumerable<ScheduledFault> faults) => runs.Record(_original.Seed, ScheduleOf(faults));

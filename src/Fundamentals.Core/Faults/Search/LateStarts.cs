@@ -15,6 +15,9 @@ internal sealed class LateStarts(AimedSearch search)
     public IEnumerable<Visit> Movable => _activity.Visits
         .Where(visit => search.Runs.Allows(FaultKind.LateStart) && search.Baseline.MayStartLate(visit.User));
 
+    /// <summary>Gets who is behind each step of the run without faults.</summary>
+    public UserActivity Activity => _activity;
+
     /// <summary>Gets a doubt for each rule that breaks when two users swap.</summary>
     public IEnumerable<string> Doubts => _limits.Values.SelectMany(limit => limit.Doubts);
 
@@ -52,6 +55,9 @@ internal sealed class LateStarts(AimedSearch search)
 
     /// <summary>Returns a delay that should outlast every lease, as far as the scenario allows.</summary>
     public TimeSpan LatestDelayOf(Visit visit) => TimeScale.Min(search.Scale.Horizon, LimitOf(visit).Latest);
+
+    /// <summary>Says whether a run in which a user starts so late can still be judged.</summary>
+    public bool CanWait(Visit visit, TimeSpan delay) => delay <= LimitOf(visit).Latest;
 
     /// <summary>Returns the messages that a user set off after any start, or null if they keep changing.</summary>
     public HashSet<Series>? SettledMessagesOf(Visit visit)

@@ -37,7 +37,10 @@ internal sealed class SearchRuns(
     /// <summary>Gets the seed and faults of each run that passed, so that a picture can replay one.</summary>
     public List<(ulong Seed, FaultSchedule Schedule)> Survived { get; } = [];
 
-    public Coverage Coverage { get; } = new();
+    /// <summary>Gets whether it checks a repair exercise, whose reader waits for a verdict without endings.</summary>
+    public bool IsForRepair { get; init; }
+
+    public Coverage Coverage => field ??= new(keepsEndings: !IsForRepair);
 
     public GoalWatch Goals { get; } = new();
 
@@ -45,6 +48,7 @@ internal sealed class SearchRuns(
     public static Simulation Create(ulong seed, FaultSchedule schedule)
     {
         var sim = new Simulation(seed) { IsUnwatched = true };
+        sim.Limit = new RunLimit(sim);
         sim.At(TimeSpan.Zero, () => schedule.Install(sim));
         return sim;
     }

@@ -32,4 +32,7 @@ internal sealed record Target(TraceEvent Event, Series Series, int Number, bool 
 internal sealed record Series(TraceKind Kind, string Node, string Receiver, string Name)
 {
     public static Series Of(Message sent) => new(TraceKind.Send, sent.From, sent.To, Fault.NameOf(sent.Body));
+
+    // Hashing three whole strings, several times for every message, is slow in the browser.
+    public override int GetHashCode() => QuickHash.Mix(QuickHash.Mix(QuickHash.Mix((int)Kind, Node), Receiver), Name);
 }

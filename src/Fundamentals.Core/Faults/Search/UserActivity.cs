@@ -12,15 +12,17 @@ internal sealed record Visit(string User, TimeSpan Start, TimeSpan End)
 /// <summary>Follows the causes in a trace to find out which user is behind each step.</summary>
 internal sealed class UserActivity
 {
+    private readonly string?[] _userBehind;
+
     public UserActivity(Trace trace, List<Target> targets)
     {
         var targetIds = targets.Select(target => target.Event.Id).ToHashSet();
-        var userBehind = new string?[trace.Events.Count + 1];
+        _userBehind = new string?[trace.Events.Count + 1];
         foreach (var happened in trace.Events)
         {
             var isAtClient = happened.Message is not null && !trace.Nodes.Contains(happened.Node);
-            var user = isAtClient ? happened.Node : userBehind[happened.Cause];
-            userBehind[happened.Id] = user;
+            var user = isAtClient ? happened.Node : _userBehind[happened.Cause];
+            _userBehind[happened.Id] = user;
 
             // A job's idle repeats aren't targets, and meeting one of them is like meeting any other.
             var isUsersStep = user is not null && happened.Kind is TraceKind.Deliver or TraceKind.Timer;
@@ -36,6 +38,9 @@ internal sealed class UserActivity
 
     /// <summary>Gets each client's visit, earliest first.</summary>
     public List<Visit> Visits { get; } = [];
+
+    /// <summary>Returns the user who set off an event, or null if a job did.</summary>
+    public string? UserBehind(TraceEvent happened) => _userBehind[happened.Id];
 
     /// <summary>Returns the kinds of message that a user set off in a run, which outline the path it took.</summary>
     public static HashSet<Series> MessagesOf(string user, Trace trace)

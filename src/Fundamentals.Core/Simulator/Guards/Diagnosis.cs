@@ -3,6 +3,8 @@ namespace Fundamentals.Simulator;
 /// <summary>Writes the errors that explain why a simulation failed and how to reproduce the failure.</summary>
 internal sealed class Diagnosis(Simulation simulation)
 {
+    private const int EventsSearchedForLoop = 10_000;
+
     public string Replay => simulation.Guard.Warnings.Nondeterminism is { } cause
         ? $"The seed may not reproduce this run, because it used {cause}. It started as {Construction}."
         : $"To reproduce: {Construction}.";
@@ -66,7 +68,27 @@ internal sealed class Diagnosis(Simulation simulation)
             : $"Client {stalled[0].Name} has no simulated call or delay pending, so it may be waiting for something "
                 + $"outside the simulation. {LeftSimulationException.UsualCauses} ";
         return new($"The run was stopped after {simulation.Options.EventBudget} events at {simulation.Now}: it may be "
-            + $"in an infinite loop. If not, raise SimulationOptions.EventBudget. {hint}{Replay}");
+            + $"in an infinite loop. If not, raise SimulationOptions.EventBudget. {NameLoop()}{hint}{Replay}");
+    }
+
+    /// <summary>A search's run exceeded its limit. Shrinking and drawing it as a failure would take gigabytes.</summary>
+    public SimulationException OfRunaway(string excess)
+    {
+        var faults = simulation.Faults.Schedule;
+        var when = FailureReport.DescribeWhen(faults);
+        return new($"{when}, a run {excess}, so the search stopped it at {Code.Words(simulation.Now)}. {NameLoop()}"
+            + "Look for messages that never stop. If the model is just large, raise the limit with sim.AllowEventsUpTo.")
+        {
+            IsMistake = true,
+        };
+    }
+
+    private string NameLoop()
+    {
+        var latestSends = simulation.Trace.Events.TakeLast(EventsSearchedForLoop)
+            .Where(happened => happened.Kind is TraceKind.Send);
+        var (loop, _) = latestSends.CountBy(sent => Series.Of(sent.Message!)).DefaultIfEmpty().MaxBy(kind => kind.Value);
+        return loop is null ? "" : $"Its most frequent message was “{loop.Name}” from {loop.Node} to {loop.Receiver}. ";
     }
 
     private static string AllOf(Client client) => string.Join(" and ", client.Waits.Select(wait => wait.What));

@@ -27,6 +27,9 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
 
     public bool IsInStartup { get; private set; }
 
+    /// <summary>Gets how many steps it has ended. Its variables change only in a step.</summary>
+    public long Steps { get; private set; }
+
     public bool HasState => App?.ReadState is not null;
 
     /// <summary>Gets whether a handler or a job's run is in progress.</summary>
@@ -188,7 +191,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
         if (work.IsCompletedSuccessfully)
             Succeed(origin, handler.ReadResponse!(work));
         else
-            Fail(origin, work.Exception?.InnerException ?? new TaskCanceledException(work));
+            Fail(origin, AwaitChain.TakeException(work) ?? new TaskCanceledException(work));
     }
 
     private void Succeed(Origin origin, object? result)
@@ -216,6 +219,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
 
     private void Report(Exception error)
     {
+        simulation.HasErrors = true;
         Node.Note($"throws {error.GetType().Name}");
         if (simulation.Trace.Invariants is not { IsHarmed: true })
             simulation.Trace.FirstError ??= new(Node.Name, error);
@@ -229,6 +233,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     {
         App!.RunAfterStep();
         simulation.CurrentService = null;
+        Steps++;
 
         // Looking at what each task awaits is slow, and unnecessary while they all have a call or delay to wait for.
         var pool = simulation.Guard.Pool;

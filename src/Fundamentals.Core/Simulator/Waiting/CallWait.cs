@@ -80,9 +80,8 @@ internal sealed class TypedCall<T>(Caller caller) : CallWait(caller)
     {
         _done.SetException(error);
 
-        // A caller may abandon a call, for example once it has a quorum. Reading the exception keeps .NET from
-        // reporting it as unobserved at some later garbage collection.
-        _ = _done.Task.Exception;
+        // A caller may abandon a call, for example once it has a quorum.
+        AwaitChain.MarkAsObserved(_done.Task);
     }
 }
 

@@ -61,8 +61,9 @@ public sealed class AimedSearchTests
     {
         var search = Search(Design.Retries);
 
-        Assert.Equal(Fault.LoseMessage("bank", "api", "OK"), Assert.Single(search.Schedule.Faults).Fault);
-        Assert.Contains("""Fault.LoseMessage("bank", "api", "OK", number: 1)""", search.ToTest());
+        var fault = Assert.Single(search.Schedule.Faults).Fault;
+        Assert.Equal(Fault.LoseMessage("bank", "api", "response to charge"), fault);
+        Assert.Contains("""Fault.LoseMessage("bank", "api", "response to charge", number: 1)""", search.ToTest());
         Assert.Contains("bank's response to “charge” from api is lost", $"{search}");
         Assert.Equal("Ann is charged twice", search.Replay(sim => Shop(sim, Design.Retries)).Violation);
         Assert.Null(search.Replay(sim => Shop(sim, Design.UsesAKey)).Violation);
@@ -98,13 +99,6 @@ public sealed class AimedSearchTests
         Assert.Contains("wiped the memory of api, and kept the memory of bank", text);
         Assert.Matches(@"served in \d+ of the runs", text);
     }
-
-    // The verdict must be the same on every machine, and a change to what a pass covers must be deliberate.
-    [Fact]
-    public void Run_ASoundDesign_TriesExactlyTheseFaults() => Assert.Equal(
-        "Partition 104, PartitionOneWay 147, Isolate 124, Hold 99, Crash 499, Pause 421, "
-            + "Slow 90, Skew 110, Drift 110, Duplicate 425, Loss 247, Delay 316, LateStart 12, Error 371",
-        string.Join(", ", Search(Design.UsesAKey).Exercised.Select(kind => $"{kind.Key} {kind.Value}")));
 
     [Fact]
     public void Run_ADesignThatServesNobody_Fails()

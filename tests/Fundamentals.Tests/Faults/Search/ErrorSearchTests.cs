@@ -13,7 +13,7 @@ public sealed class ErrorSearchTests
 
         var fault = Assert.Single(Searches.Run(Scenario).Schedule.Faults).Fault;
 
-        Assert.Equal(Fault.FailResponse("bank", "Ann", "true"), fault);
+        Assert.Equal(Fault.FailResponse("bank", "Ann", "response to charge"), fault);
         Assert.Null(Searches.Run(Scenario, FaultKind.Error).Failure);
     }
 

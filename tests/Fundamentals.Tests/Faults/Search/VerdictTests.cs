@@ -35,6 +35,32 @@ public sealed class VerdictTests
     }
 
     [Fact]
+    public void Run_MoreEndingsThanItLists_StillShowsEachFinalStateOfEveryNode()
+    {
+        var search = Searches.Run(sim =>
+        {
+            foreach (var name in (string[])["a", "b", "c", "d", "db"])
+            {
+                sim.AddDurableService(name, db =>
+                {
+                    var token = "old token";
+                    db.Map((string next) => token = next);
+                    db.Show(() => token);
+                });
+            }
+
+            sim.AddUser("Ann", async ann =>
+            {
+                await ann.Call("db", "signed out");
+                await ann.Call("db", "new token");
+            });
+            sim.RunFor(5.Seconds);
+        });
+
+        Assert.Matches(@"\n  db shows .*“signed out” in \d+ runs", $"{search}");
+    }
+
+    [Fact]
     public void Run_EndingsWithKeysAndManyValues_AreFewAndRepeatable()
     {
         static void Scenario(Simulation sim)

@@ -13,6 +13,10 @@ internal sealed class NewSituations(AimedSearch search) : Phase(search)
     private const int ManyRoutes = 50_000;
     private const int FewRoutesPerSituation = 8;
 
+    // These runs are a search's longest, and a reader waits for a repair's check. A busy design still gets some runs.
+    private const int EventsForRepair = 20_000;
+    private const int FewestRunsForRepair = 150;
+
     private readonly Behavior _latest = new(search.Menu);
     private readonly MoveMenu _menu = new(search);
     private readonly HashSet<(long Hash, bool EndsWithHoldup)> _behaviors = [];
@@ -20,10 +24,14 @@ internal sealed class NewSituations(AimedSearch search) : Phase(search)
     private readonly Dictionary<Situation, List<Route>> _routes = [];
     private readonly PriorityQueue<Move, double> _movesByRound = new();
     private long _routesSeen;
+    private long _eventCount;
 
     public override string Name => "other combinations";
 
     protected override int Budget => 700;
+
+    private bool HasSpentEvents =>
+        Search.Runs.IsForRepair && RunCount >= FewestRunsForRepair && _eventCount >= EventsForRepair * Search.Effort;
 
     /// <summary>Learns the situations in a run of any phase, unless an earlier run behaved in the same way.</summary>
     public void Observe(Simulation sim, ScheduledFault[] faults)
@@ -43,7 +51,7 @@ internal sealed class NewSituations(AimedSearch search) : Phase(search)
     protected override IEnumerable<Trial> Trials()
     {
         IsSample = true;
-        while (_movesByRound.TryDequeue(out var move, out var round))
+        while (!HasSpentEvents && _movesByRound.TryDequeue(out var move, out var round))
         {
             if (move.TakeRoute(Search.Random) is not { } route)
                 continue;
@@ -51,7 +59,9 @@ internal sealed class NewSituations(AimedSearch search) : Phase(search)
             if (faults is not null && !_schedules.Contains([.. faults]))
             {
                 var knownBehaviors = _behaviors.Count;
-                yield return Search.Try(faults);
+                var trial = Search.Try(faults);
+                _eventCount += trial.Simulation.EventCount;
+                yield return trial;
                 round += _behaviors.Count > knownBehaviors ? 1 : RoundsAfterRepeat;
             }
 

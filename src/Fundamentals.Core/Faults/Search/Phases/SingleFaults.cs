@@ -1,7 +1,8 @@
 namespace Fundamentals.Faults;
 
 /// <summary>
-/// Loses, fails, delays and duplicates each message, and crashes, pauses and isolates a node at each step.
+/// Loses, fails, delays and duplicates each message, crashes, pauses and isolates a node at each step, and partitions
+/// the nodes into two groups.
 /// </summary>
 internal sealed class SingleFaults(AimedSearch search) : Phase(search)
 {
@@ -10,6 +11,7 @@ internal sealed class SingleFaults(AimedSearch search) : Phase(search)
 
     private const int TimeoutsPerHoldup = 2;
     private const int NewsPerHoldup = 3;
+    private const int MaxPartitions = 300;
 
     // The rest of the budget is for the lengths that the runs themselves suggest.
     private const double ShareForFixedLengths = 0.7;
@@ -18,7 +20,7 @@ internal sealed class SingleFaults(AimedSearch search) : Phase(search)
     private static readonly List<FaultKind> MostEverydayFirst =
     [
         FaultKind.Loss, FaultKind.Error, FaultKind.Delay, FaultKind.Crash, FaultKind.Pause, FaultKind.Isolate,
-        FaultKind.Duplicate,
+        FaultKind.Partition, FaultKind.Duplicate,
     ];
 
     private readonly OwnTimes _times = new(search.Baseline.Trace, search.Scale.Brief);
@@ -98,14 +100,38 @@ internal sealed class SingleFaults(AimedSearch search) : Phase(search)
             .ToList();
         var limit = (int)(MaxRuns * ShareForFixedLengths);
         IsSample = aims.Count > limit;
+        var chosen = IsSample ? EveryKindAndLengthInTurns(aims).Take(limit) : aims;
         return
         [
-            .. (IsSample ? EveryKindAndLengthInTurns(aims).Take(limit) : aims)
+            .. chosen.Concat(ChoosePartitions())
                 .OrderBy(aim => aim.Scheduled.Length > Scale.Outage)
                 .ThenBy(aim => aim.Target.Number > FirstFew)
                 .ThenBy(aim => MostEverydayFirst.IndexOf(aim.Scheduled.Fault.Kind))
                 .ThenBy(aim => aim.Scheduled.Length),
         ];
+    }
+
+    private List<Aim> ChoosePartitions()
+    {
+        if (!Search.Runs.Allows(FaultKind.Partition))
+            return [];
+        var splits = new Splits(Search);
+        var limit = (int)(MaxPartitions * Search.Effort);
+        var aims = InTurns(splits.List().Select(partition => StartsOf(partition, splits))).Take(limit + 1).ToList();
+        IsSample |= splits.IsSample || aims.Count > limit;
+        return aims;
+    }
+
+    // A partition changes nothing until it drops a message, so it begins at each of those.
+    private IEnumerable<Aim> StartsOf(Fault partition, Splits splits)
+    {
+        var dropped = Search.Targets.Where(target => target.IsMessage && splits.Cuts(partition, target));
+        foreach (var message in dropped.DistinctBy(message => message.At))
+        {
+            yield return new(message, new(partition, message.At, Scale.Outage));
+            if (Scale.Longest > Scale.Outage && !message.IsRepeat)
+                yield return new(message, new(partition, message.At, Scale.Longest));
+        }
     }
 
     private static IEnumerable<Aim> EveryKindAndLengthInTurns(List<Aim> aims) => InTurns(

@@ -21,8 +21,13 @@ internal sealed class MoveMenu(AimedSearch search)
             yield return [.. route.Faults, fault];
 
         var isRequest = target is { IsMessage: true, IsResponse: false };
-        if (isRequest && route.Faults is [] && search.Runs.Allows(FaultKind.Delay))
-            yield return [.. DelayEveryAttempt(target)];
+        if (!isRequest || route.Faults is not [] || !search.Runs.Allows(FaultKind.Delay))
+            yield break;
+        yield return [.. DelayEveryAttempt(target)];
+
+        // Both copies arrive after whatever the sender does about its timeout, such as canceling the request.
+        if (search.Runs.Allows(FaultKind.Duplicate))
+            yield return [target.Aim(FaultKind.Duplicate, Scale.Brief), target.Aim(FaultKind.Delay, Scale.Longest)];
     }
 
     private IEnumerable<ScheduledFault> ForMessage(Target message)

@@ -17,6 +17,9 @@ internal sealed class RouteFinder(AimedSearch search, Simulation sim, ScheduledF
     /// <summary>Returns the run's first route into each situation.</summary>
     public List<Route> Find()
     {
+        var canBeExtended = faults.Length < MaxFaults || Array.Exists(faults, fault => IsHoldup(fault, search.Scale));
+        if (!canBeExtended)
+            return _routes;
         var since = faults.Select(fault => SendStruckBy(fault)?.At ?? fault.At).DefaultIfEmpty().Max();
 
         // Long faults must overlap, because one after another they would outlast any scenario's deadline.
@@ -91,8 +94,9 @@ internal sealed class RouteFinder(AimedSearch search, Simulation sim, ScheduledF
     private TimeSpan UsualLatencyOf(TraceEvent sent, TimeSpan delay)
     {
         var message = sent.Message!;
-        var arrival = Trace.Events.LastOrDefault(end => end.Message?.Id == message.Id && end.Node == message.To);
-        if (arrival.At >= sent.At + delay)
+        var arrival = Trace.Events.FirstOrDefault(
+            end => end.At >= sent.At + delay && end.Message?.Id == message.Id && end.Node == message.To);
+        if (arrival.Id > 0)
             return arrival.At - sent.At - delay;
 
         // The run ended before the late message arrived, so any other message has to stand in for it.

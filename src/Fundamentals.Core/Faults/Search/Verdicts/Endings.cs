@@ -8,20 +8,26 @@ internal sealed class Endings
     private const int MaxNodes = 4;
     private const int MaxTextsPerPart = 12;
     private const int MaxTextLength = 60;
+    private const int StatesAtEachEnd = 4;
     private const string Fails = "gets a timeout or error";
+    private const string Varies = "varies";
 
     private readonly List<Part[]> _runs = [];
+    private readonly Dictionary<Part, int> _finalStates = [];
     private bool _isPartial;
 
     public void Add(Simulation sim)
     {
         var users = sim.Clients.Where(client => client.Result != "").ToList();
-        var nodes = sim.Nodes.FindAll(node => node.State is not null);
+        var nodes = sim.Nodes.FindAll(node => node.State is not null)
+            .ConvertAll(node => new Part(node.Name, Describe(node)));
+        foreach (var state in nodes)
+            _finalStates[state] = _finalStates.GetValueOrDefault(state) + 1;
         _isPartial |= users.Count > MaxUsers || nodes.Count > MaxNodes;
         _runs.Add(
         [
             .. users.Take(MaxUsers).Select(user => new Part(user.Name, Describe(user))),
-            .. nodes.Take(MaxNodes).Select(node => new Part(node.Name, Describe(node))),
+            .. nodes.Take(MaxNodes),
         ]);
     }
 
@@ -42,11 +48,37 @@ internal sealed class Endings
         if (endings.Count == 0)
             yield break;
 
+        var hidesStates = _isPartial || endings.Count > MaxListed || _finalStates.Keys.Any(IsSummedUp);
+        if (hidesStates && _finalStates.Count > 0)
+        {
+            yield return "The nodes' final states:";
+            foreach (var own in _finalStates.GroupBy(state => state.Key.Name))
+                yield return $"  {own.Key} {DescribeStates(own)}";
+        }
+
         yield return _isPartial ? "How the runs ended for the first users and nodes:" : "How the runs ended:";
         foreach (var (ending, count) in endings.Take(MaxListed))
             yield return $"  {Runs(count)}: {ending}";
         if (endings.Count > MaxListed)
             yield return $"  {Runs(endings.Skip(MaxListed).Sum(ending => ending.Count))}: other endings";
+
+        bool IsSummedUp(Part state) => texts.GetValueOrDefault(state) == $"{state.Name} {Varies}";
+    }
+
+    // A rare state is the likeliest to be a bad one, so a long list loses its middle.
+    private static string DescribeStates(IEnumerable<KeyValuePair<Part, int>> counts)
+    {
+        var hasMany = counts.Count() > MaxTextsPerPart;
+        var states = counts
+            .GroupBy(state => hasMany ? RandomIds.Mask(state.Key.Text) : state.Key.Text, state => state.Value)
+            .OrderByDescending(same => same.Sum())
+            .Select(same => $"{Shorten(same.Key)} in {Runs(same.Sum())}")
+            .ToList();
+        if (states.Count <= MaxTextsPerPart)
+            return string.Join(", ", states);
+        var (commonest, rarest) = (states.Take(StatesAtEachEnd), states.TakeLast(StatesAtEachEnd));
+        return $"{string.Join(", ", commonest.Concat(rarest))}, and has {states.Count - (2 * StatesAtEachEnd)} other "
+            + "final states. To see them all, let Show report less";
     }
 
     private static string Runs(int count) => count == 1 ? "1 run" : Invariant($"{count:N0} runs");
@@ -59,7 +91,7 @@ internal sealed class Endings
         var masked = texts.ConvertAll(RandomIds.Mask);
         return masked.Distinct().Count() <= MaxTextsPerPart
             ? masked
-            : texts.ConvertAll(text => text == Fails ? Fails : "varies");
+            : texts.ConvertAll(text => text == Fails ? Fails : Varies);
     }
 
     private static string Shorten(string text) =>

@@ -3,6 +3,8 @@ namespace Fundamentals.Faults;
 /// <summary>The sentences that say what a passing search covered, and so what its pass means.</summary>
 internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList<string> doubts)
 {
+    private const string SeedsAdvice = "A bug that needs three faults may take more seeds.";
+
     private Coverage Coverage => runs.Coverage;
 
     public string OfAimed(AimedSearch search)
@@ -47,7 +49,7 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
             parts.Add($"all of its {ListOf(complete)}");
         if (sampled.Count > 0)
             parts.Add($"a sample of {ListOf(sampled)}");
-        return parts.Count == 0 ? "" : $"\nIt tried {string.Join(", and ", parts)}.";
+        return parts.Count == 0 ? "" : $"\nIt tried {string.Join(", and ", parts)}. {SeedsAdvice}";
     }
 
     private IEnumerable<string> Gaps()
