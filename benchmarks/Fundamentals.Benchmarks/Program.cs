@@ -88,7 +88,10 @@ switch (args)
         await new CourseCosts(release, chromium.FirstOrDefault()).PrintCorePathsAsync();
         return;
     case ["release-repairs", var release, .. var chromium]:
-        await new CourseCosts(release, chromium.FirstOrDefault()).PrintRepairsAsync();
+        await new CourseCosts(release, chromium.FirstOrDefault()).PrintRepairsAsync(onlyRoute: false);
+        return;
+    case ["route-repairs", var release, .. var chromium]:
+        await new CourseCosts(release, chromium.FirstOrDefault()).PrintRepairsAsync(onlyRoute: true);
         return;
     case ["editor", var chromium, var notebook]:
         await EditorCosts.PrintAsync(chromium, notebook);

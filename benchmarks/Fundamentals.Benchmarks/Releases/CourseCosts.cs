@@ -24,8 +24,11 @@ internal sealed class CourseCosts(string release, string? chromium)
         select new Workload(name, Untimed: ["1 + 1"], [.. cells.Select(cell => cell.Source)]));
 
     /// <summary>Times the check of each repair's solution.</summary>
-    public Task PrintRepairsAsync() => PrintAsync(
-        from check in NotebooksIn("notebooks/solutions").SelectMany(StageCheck.Load)
+    /// <param name="onlyRoute">Whether to leave out the chapters that aren't among the fundamentals.</param>
+    public Task PrintRepairsAsync(bool onlyRoute) => PrintAsync(
+        from path in NotebooksIn("notebooks/solutions")
+        where !onlyRoute || Route.Contains(Path.GetFileName(path)[..2])
+        from check in StageCheck.Load(path)
         where check.IsRepair && check.Name != NoLongerSolved
         let above = check.Prerequisites.Select(cell => cell.Replace("../setup.csx", "setup.csx", StringComparison.Ordinal))
         select new Workload(check.Name, [.. above], [check.Code], check.RequireSolved));

@@ -21,7 +21,9 @@ internal sealed class Listings(string page)
     /// <summary>Gets the blocks without a language, which are commands or output.</summary>
     public string[] Text => [.. _blocks[""]];
 
-    public string ProjectSettings => _blocks["xml"].Single();
+    public string ProjectSettings => _blocks["xml"].Single(block => !IsNuGetConfig(block));
+
+    public string NuGetConfig => _blocks["xml"].Single(IsNuGetConfig);
 
     /// <summary>Gets the first listing after a reader has made the changes in the page's first few diffs.</summary>
     public string Edited(int diffs) => _blocks["diff"].Take(diffs).Aggregate(Code[0], (code, diff) =>
@@ -29,6 +31,8 @@ internal sealed class Listings(string page)
         var before = Without('+', diff);
         return code.Edit(before, Without('-', diff));
     });
+
+    private static bool IsNuGetConfig(string xml) => xml.StartsWith("<configuration>", StringComparison.Ordinal);
 
     private static string Without(char mark, string diff) =>
         string.Join('\n', diff.TrimEnd().Split('\n').Where(line => line[0] != mark).Select(line => line[1..]));

@@ -135,6 +135,7 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
     {
         var cache = Environment.GetEnvironmentVariable("NUGET_PACKAGES")
             ?? Path.Combine(Environment.GetFolderPath(Environment.SpecialFolder.UserProfile), ".nuget", "packages");
+        _folder.Write("nuget.config", Listings.ModelingGuide.NuGetConfig.Edit("CLONE/artifacts/packages", tool.Feed));
         _folder.Write("Mine.csproj", $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
@@ -145,7 +146,7 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
                 <RestorePackagesPath>{_folder["obj/packages"]}</RestorePackagesPath>
                 <RestoreAdditionalProjectFallbackFolders>{cache}</RestoreAdditionalProjectFallbackFolders>
               </PropertyGroup>
-              {Listings.ModelingGuide.ProjectSettings.Edit("CLONE/artifacts/packages", tool.Feed)}
+              {Listings.ModelingGuide.ProjectSettings}
               <ItemGroup>{items}</ItemGroup>
             </Project>
             """);

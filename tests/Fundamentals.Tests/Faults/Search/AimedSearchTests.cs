@@ -180,6 +180,7 @@ public sealed class AimedSearchTests
         Assert.Equal(20.Seconds, Assert.Single(search.Schedule.Faults).Fault.Delay);
         Assert.Contains("RunLength = TimeSpan.FromMilliseconds(10000)", search.ToTest());
         Assert.NotNull(search.Replay(Lease).Violation);
+        Assert.Contains("sim.AssumeFaultsLastUpTo", $"{search}");
 
         static void Lease(Simulation sim)
         {

@@ -13,6 +13,7 @@ public sealed class ReplayTests
         var replay = Search.Replay(sim => Ship(sim, request: "save", response: 204));
 
         Assert.NotNull(replay.Violation);
+        Assert.Empty(replay.Warnings);
         Search.Schedule.AssertStruck(replay);
     }
 

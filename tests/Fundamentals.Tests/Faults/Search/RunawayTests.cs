@@ -1,4 +1,3 @@
-using Fundamentals.Faults;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Tests.Faults.Search;

@@ -3,6 +3,8 @@ namespace Fundamentals.Faults;
 /// <summary>The sentences that explain a failure.</summary>
 internal static class FailureReport
 {
+    private const int TimeoutsPerLongFault = 5;
+
     public static string OfAimed(Trial shrunk, int runNumber)
     {
         string[] lines =
@@ -10,7 +12,7 @@ internal static class FailureReport
             Invariant($"Run {runNumber:N0} fails. {shrunk.Failure}"),
             $"It takes {Summarize(shrunk)}",
             .. shrunk.Schedule.Faults.Select(scheduled => $"  {Describe(scheduled)}."),
-            .. shrunk.Schedule.Faults.Select(scheduled => AdviceFor(scheduled.Fault, shrunk.Simulation))
+            .. shrunk.Schedule.Faults.Select(scheduled => AdviceFor(scheduled, shrunk.Simulation))
                 .OfType<string>().Distinct(),
         ];
         return string.Join('\n', lines);
@@ -64,14 +66,21 @@ internal static class FailureReport
             : $"{fault.Nodes[0]}'s clock jumps {size} {(isAhead ? "ahead" : "back")} at {Code.ExactWords(at)}{duration}";
     }
 
-    private static string? AdviceFor(Fault fault, Simulation sim) => fault.Kind switch
+    private static string? AdviceFor(ScheduledFault scheduled, Simulation sim) => scheduled.Fault.Kind switch
     {
         FaultKind.LateStart =>
-            $"If such a start can't happen, say so with sim.AssumeFixedStart({Code.Of(fault.Nodes[0])}).",
+            $"If such a start can't happen, say so with sim.AssumeFixedStart({Code.Of(scheduled.Fault.Nodes[0])}).",
         FaultKind.Skew or FaultKind.Drift when sim.MaxClockError is null =>
             "If the design relies on better clocks, state its bound with sim.AssumeClocksWithin(maxError).",
         FaultKind.Duplicate => "A proxy's retry, a queue or a double click can repeat a request. "
             + "If nothing in your system does, pass without: [FaultKind.Duplicate].",
+        FaultKind.Delay or FaultKind.Pause when IsLongUnlimitedFault(scheduled, sim) =>
+            "If the design may assume that no delay or pause lasts this long, state its bound with "
+            + "sim.AssumeFaultsLastUpTo(longest).",
         _ => null,
     };
+
+    // A fault that only outlasts a call's timeout is an everyday one, which no design may assume away.
+    private static bool IsLongUnlimitedFault(ScheduledFault scheduled, Simulation sim) =>
+        sim.LongestFault is null && scheduled.Length > TimeoutsPerLongFault * sim.Options.CallTimeout;
 }
