@@ -23,6 +23,9 @@ internal enum ChangeKind
 
     /// <summary>The learner has worked in the file, so it misses the course's newer version.</summary>
     KeepOutdated,
+
+    /// <summary>The file has the solutions to a chapter that is kept, so it stays at that chapter's edition.</summary>
+    KeepWithChapter,
 }
 
 /// <summary>The decision for one file.</summary>

@@ -41,7 +41,7 @@ internal sealed class Workspace(string root)
             using var exclusive = new FileStream(
                 Path.Combine(_internal, "lock"), FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
             var manifest = WorkspaceManifest.Load(ManifestPath);
-            var changes = Plan(SharedWorkspace.Adapt(files, root), manifest);
+            var changes = KeptSolutions.HoldBack(Plan(SharedWorkspace.Adapt(files, root), manifest), root);
             Apply(changes, manifest, cancellationToken);
 
             var warnings = new List<string>();
@@ -66,7 +66,7 @@ internal sealed class Workspace(string root)
         .Where(change => change.File is not null)
         .ToDictionary(
             change => change.Name,
-            change => change.Kind is ChangeKind.Keep or ChangeKind.KeepOutdated
+            change => change.Kind is ChangeKind.Keep or ChangeKind.KeepOutdated or ChangeKind.KeepWithChapter
                 ? manifest.FingerprintsOf(change.Name)
                 : [change.File!.Fingerprint]);
 

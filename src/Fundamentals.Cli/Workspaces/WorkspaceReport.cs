@@ -26,6 +26,7 @@ internal sealed record WorkspaceReport(
             List("Kept your work in", ChangeKind.Keep, ""),
             List("Kept your version of", ChangeKind.KeepOutdated,
                 " The course has a different one; to get it, rename yours and run init again."),
+            List("Kept the matching solutions", ChangeKind.KeepWithChapter, ""),
             ImportedExercises > 0 ? $"  Carried over {Count(ImportedExercises, "solved exercise")}." : null,
         ];
         return string.Join(Environment.NewLine, lines.OfType<string>().Select(TerminalText.Line));

@@ -31,6 +31,32 @@ public sealed class WorkspaceTests : IDisposable
         Assert.Equal(["Your workspace in mine needed no changes.", "  Kept your work in: 00.ipynb."], Update(Edition(1)));
     }
 
+    [Theory]
+    [InlineData("")]
+    [InlineData("challenges/")]
+    public void Update_ThatKeepsAChapter_KeepsItsSolutionsUntilTheReaderHasTheNewVersion(string folder)
+    {
+        var (chapter, solutions) = ($"{folder}07.ipynb", $"{folder}solutions/07.ipynb");
+        (string, string)[] second = [(chapter, WithExercises("stub", "ex2")), (solutions, Notebook("second"))];
+        Update([(chapter, WithExercises("stub", "ex1", "ex2")), (solutions, Notebook("first"))]);
+        _folder.Write($"mine/{chapter}", WithExercises("my answer", "ex1", "ex2"));
+
+        Update(second);
+        Assert.Contains($"  Kept the matching solutions: {solutions}.", Update(second));
+        Assert.Equal(Notebook("first"), _folder.Read($"mine/{solutions}"));
+
+        _folder.Write($"mine/{chapter}", WithExercises("my new answer", "ex2"));
+        Update(second);
+        Assert.Equal(Notebook("second"), _folder.Read($"mine/{solutions}"));
+
+        static string WithExercises(string code, params string[] ids) => NotebookText.Of([.. ids.Select(id =>
+        {
+            var cell = NotebookText.Code(code, "exercise");
+            cell["id"] = id;
+            return cell;
+        })]);
+    }
+
     [Fact]
     public void Update_NewerCourse_AddsAndRefreshesButKeepsWork()
     {
