@@ -21,8 +21,10 @@ public sealed record ChapterProgress(string Chapter, ImmutableArray<ExerciseProg
         get
         {
             var (solved, count) = (CorePath.Count(exercise => exercise.IsSolved), CorePath.Count());
-            var hasTick = solved == count || HasEarlierTick;
-            var tick = hasTick ? $"{StatusText.Icon(CheckStatus.Solved)} " : "";
+            var unsolved = count - solved;
+            var tick = unsolved == 0 || HasEarlierTick ? $"{StatusText.Icon(CheckStatus.Solved)} " : "";
+            if (unsolved > 0 && HasEarlierTick)
+                return $"{tick}{Chapter}: Finished in an earlier edition; {unsolved} new exercise{(unsolved == 1 ? "" : "s")}";
             return $"{tick}{Chapter}: {solved} of {count} {(Optional.Any() ? "core " : "")}exercises solved";
         }
     }

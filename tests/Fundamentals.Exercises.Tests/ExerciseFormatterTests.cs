@@ -88,6 +88,18 @@ public sealed class ExerciseFormatterTests
     }
 
     [Fact]
+    public void Progress_WithATickFromARetiredExercise_SaysWhereTheTickComesFrom()
+    {
+        using var folder = new TemporaryFolder();
+        var file = ProgressFile.In(folder.Path);
+        file.MarkSolved("7.1");
+
+        var progress = ChapterProgress.Of("Chapter 07", Chapter07.All.Take(1), file);
+
+        Assert.StartsWith("✔ Chapter 07: Finished in an earlier edition; 1 new exercise\n", progress.ToString());
+    }
+
+    [Fact]
     public void Html_OfProgress_ListsEveryExercise()
     {
         var progress = new ChapterProgress("Chapter 10", [new("10.1", "Owner", true), new("10.2", "Moves", false)], "No <file>.");

@@ -107,9 +107,10 @@ internal sealed class IndexPage(BookPlan plan, IReadOnlyDictionary<PlannedPage, 
         var optional = summary.OptionalIds.Length > 0 ? $" data-optional=\"{summary.OptionalIds}\"" : "";
         var sets = string.Join(',', summary.EarlierTicks.Select(set => string.Join(' ', set)));
         var earlierTicks = sets.Length > 0 ? $" data-earlier-ticks=\"{sets}\"" : "";
+        var anchors = string.Join(' ', page.Sections.Select(MarkdownHtml.SlugOf));
         var teaser = isBrief ? "" : $"<p>{Html.Escape(Shortened(summary.Lead))}</p>\n";
         return $"""
-            <li data-exercises="{summary.ExerciseIds}"{optional}{earlierTicks}>
+            <li data-anchors="{Html.Escape(anchors)}" data-exercises="{summary.ExerciseIds}"{optional}{earlierTicks}>
             <span class="number">{number}</span>
             <h3><a href="{plan.Address(BookPlan.IndexFile, page.File)}">{Html.Escape(page.Title)}</a></h3>
             {teaser}<p class="notes">{notes}</p>

@@ -44,6 +44,8 @@ public sealed class DeletedCellTests(DeletedCellTests.PartitioningBook book)
         var leftovers = open.Page.Locator(".leftovers");
         await Expect(leftovers).ToContainTextAsync(Answer);
         await Expect(leftovers).ToContainTextAsync(Built);
+        await Expect(leftovers).ToContainTextAsync($"“Exercise: {Chapter10.OwnerOnTheRing.Title}”", new() { IgnoreCase = true });
+        await Expect(leftovers).Not.ToContainTextAsync(Exercise);
         var downloaded = await open.DownloadedSourcesAsync();
         Assert.Contains(downloaded, source => source.Contains(Answer, StringComparison.Ordinal));
         Assert.Contains(Built, downloaded);
@@ -72,10 +74,27 @@ public sealed class DeletedCellTests(DeletedCellTests.PartitioningBook book)
     {
         var open = await OpenWithWorkAsync();
 
-        await Expect(open.Outputs("progress")).ToContainTextAsync("✔ Chapter 10: 1 of 2 core exercises solved");
+        await Expect(open.Outputs("progress")).ToContainTextAsync("✔ Chapter 10: Finished in an earlier edition; 1 new exercise");
         await open.GoAsync(new Uri(new Uri(open.Page.Url), "index.html").AbsoluteUri);
         await Expect(open.Page.Locator($"li:has(a[href='{Chapter}.html']) .chapter-progress"))
-            .ToContainTextAsync("✔ Core exercises solved");
+            .ToContainTextAsync("✔ Finished in an earlier edition; 1 new exercise");
+    }
+
+    [Theory]
+    [InlineData("three-things-to-remember", 1)]
+    [InlineData("a-deleted-section", 0)]
+    public async Task Continue_NamesOnlyASectionThatStillExists(string anchor, int labels)
+    {
+        var open = await book.OpenAsync(chapter: Chapter);
+        await open.GoAsync(new Uri(new Uri(open.Page.Url), "index.html").AbsoluteUri);
+
+        await open.Page.EvaluateAsync(
+            "([page, anchor]) => { book.work.store.bookmark = { page, anchor, section: 'My section' }; }",
+            new[] { $"{Chapter}.html", anchor });
+        await open.ReopenAsync();
+
+        await Expect(open.Page.Locator(".continue")).ToContainTextAsync("Continue: ");
+        await Expect(open.Page.Locator(".continue").GetByText("My section")).ToHaveCountAsync(labels);
     }
 
     [Fact]

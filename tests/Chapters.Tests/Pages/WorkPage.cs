@@ -16,7 +16,7 @@ internal static class WorkPage
     /// <summary>Finds saved code or a guess in its cell, or among the leftovers if it has no place in the chapter.</summary>
     public static ILocator SavedText(this OpenPage open, string key, string text) => open.Cell(key)
         .Locator(".code code, .saved-code, .guessed")
-        .Or(open.Page.Locator(".leftovers .work-panel", new() { HasText = $"({key})" }))
+        .Or(open.Page.Locator($"[data-leftover='{key}']"))
         .Filter(new() { HasText = text }).First;
 
     public static ILocator Button(this OpenPage open, string name) =>

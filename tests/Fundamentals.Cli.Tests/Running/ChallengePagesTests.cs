@@ -31,7 +31,7 @@ public sealed class ChallengePagesTests : IDisposable
 
         Assert.Equal((ExitCodes.Success, ""), (result.ExitCode, result.Error));
         var listed = _folder.Read("book/index.html").Split("<h2 id=\"challenges\">")[1];
-        Assert.Contains("<li data-exercises=\"C1.1 C1.2\">\n<span class=\"number\">C1</span>", listed);
+        Assert.Contains("data-exercises=\"C1.1 C1.2\">\n<span class=\"number\">C1</span>", listed);
         Assert.Contains("45 min for 2 stages · <a href=\"challenges/solutions/1-ids.html\"", listed);
         Assert.Contains("href=\"challenges/1-ids.html\"><span>Next challenge<", _folder.Read("book/1-ids.html"));
         var challenge = _folder.Read("book/challenges/1-ids.html");

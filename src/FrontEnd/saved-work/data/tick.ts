@@ -4,3 +4,8 @@
 export function hasTick(core: string[], earlierTicks: string[][], solved: readonly unknown[]): boolean {
   return [core, ...earlierTicks].some((set) => set.length > 0 && set.every((id) => solved.includes(id)));
 }
+
+/** Explains a tick that only an earlier set has earned. */
+export function describeEarlierTick(unsolved: number): string {
+  return `Finished in an earlier edition; ${unsolved} new ${unsolved === 1 ? "exercise" : "exercises"}`;
+}

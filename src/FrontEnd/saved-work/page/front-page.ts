@@ -5,7 +5,7 @@ import { dueCount, reviewLink } from "../../review/notice";
 import { pageOf } from "../data/migration";
 import { nextPage } from "../data/next-page";
 import type { Bookmark, Store } from "../data/store";
-import { hasTick } from "../data/tick";
+import { describeEarlierTick, hasTick } from "../data/tick";
 import { readReviewData, renderIfChanged } from "../ui";
 
 interface Chapter {
@@ -15,6 +15,8 @@ interface Chapter {
   core: string[];
   optional: string[];
   earlierTicks: string[][];
+  /** The IDs of its headings. A bookmark from an earlier edition may have another. */
+  anchors: string[];
   status: HTMLElement;
 }
 
@@ -31,7 +33,8 @@ export function showFrontPageProgress(store: Store): void {
     const optional = item.dataset.optional?.split(" ") ?? [];
     const core = item.dataset.exercises!.split(" ").filter((id) => id && !optional.includes(id));
     const earlierTicks = item.dataset.earlierTicks?.split(",").map((set) => set.split(" ")) ?? [];
-    return { page: pageOf(store.root, link.pathname), link, core, optional, earlierTicks, status };
+    const anchors = item.dataset.anchors?.split(" ") ?? [];
+    return { page: pageOf(store.root, link.pathname), link, core, optional, earlierTicks, anchors, status };
   });
   const overview = element("p", { className: "reading-progress" });
   required(document, ".cover > p").after(overview);
@@ -74,7 +77,9 @@ const isSolved = ({ core, earlierTicks }: Chapter, solved: readonly string[]): b
 
 function statusOf(chapter: Chapter, solved: readonly string[], isHalfRead: boolean): Content[] {
   const { core, optional } = chapter;
-  const tick = element("strong", { className: "done" }, optional.length > 0 ? "✔ Core exercises solved" : "✔ Solved");
+  const unsolved = core.filter((id) => !solved.includes(id)).length;
+  const allSolved = optional.length > 0 ? "Core exercises solved" : "Solved";
+  const tick = element("strong", { className: "done" }, `✔ ${unsolved > 0 ? describeEarlierTick(unsolved) : allSolved}`);
   const ticked = isHalfRead ? [tick, " · more to read"] : [tick];
   const status = isSolved(chapter, solved) ? ticked : meter(core, solved, "solved");
   const extra = optional.filter((id) => solved.includes(id)).length;
@@ -92,9 +97,10 @@ function meter(exercises: readonly string[], solved: readonly string[], label: s
 /** The reader may want to stay for "Going deeper", so there is also a way back. */
 function onwardLinks(next: Chapter, current: Chapter, { anchor, section }: Bookmark): Content[] {
   const href = `${current.link.href}#${anchor}`;
+  const title = current.anchors.includes(anchor) ? section : "";
   return [
     element("a", { className: "continue", href: next.link.href }, `Next: ${next.link.textContent}`),
-    element("a", { href, title: section, ...RESUMING }, `Go back to ${current.link.textContent}`),
+    element("a", { href, title, ...RESUMING }, `Go back to ${current.link.textContent}`),
   ];
 }
 
@@ -108,7 +114,7 @@ function continueLink(chapters: readonly Chapter[], solved: readonly string[], b
   const link = element("a", { className: "continue", href, ...RESUMING }, `Continue: ${textContent}`);
   if (marked && bookmark?.anchor) {
     link.hash = bookmark.anchor;
-    link.append(element("span", {}, bookmark.section));
+    if (marked.anchors.includes(bookmark.anchor)) link.append(element("span", {}, bookmark.section));
   }
   return [link];
 }

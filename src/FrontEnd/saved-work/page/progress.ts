@@ -2,7 +2,7 @@
 import type { ExerciseSummary, WorkData } from "../../contract";
 import { element } from "../../dom";
 import type { Store } from "../data/store";
-import { hasTick } from "../data/tick";
+import { describeEarlierTick, hasTick } from "../data/tick";
 
 export function showChapterProgress(store: Store, page: string, work: WorkData): void {
   const { progress, exercises, earlierTicks = [] } = work;
@@ -35,9 +35,12 @@ function listOf(chapter: string, { exercises, earlierTicks = [] }: WorkData, sol
   const core = exercises.filter(({ isOptional }) => !isOptional);
   const optional = exercises.filter(({ isOptional }) => isOptional);
   const count = core.filter(({ id }) => solved.includes(id)).length;
-  const tick = hasTick(core.map(({ id }) => id), earlierTicks, solved) ? "✔ " : "";
+  const isTicked = hasTick(core.map(({ id }) => id), earlierTicks, solved);
   const kind = optional.length > 0 ? "core " : "";
-  const title = element("strong", {}, `${tick}${chapter}: ${count} of ${core.length} ${kind}exercises solved`);
+  const summary = isTicked && count < core.length
+    ? describeEarlierTick(core.length - count)
+    : `${count} of ${core.length} ${kind}exercises solved`;
+  const title = element("strong", {}, `${isTicked ? "✔ " : ""}${chapter}: ${summary}`);
   const list = (listed: ExerciseSummary[]): HTMLElement =>
     element("ul", {}, ...listed.map((exercise) => item(exercise, solved.includes(exercise.id))));
   const deeper = optional.length > 0 ? ["Going deeper (optional):", list(optional)] : [];

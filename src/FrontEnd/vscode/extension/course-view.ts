@@ -2,6 +2,7 @@
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as vscode from "vscode";
+import { describeEarlierTick } from "../../saved-work/data/tick";
 import type { Course, Entry } from "../contract";
 import { keptVersionsOf } from "./kept-versions";
 import { findGoingDeeper, onDidRead, openAt, resume } from "./opening";
@@ -133,11 +134,12 @@ function itemOf(entry: Entry, reading: Reading): vscode.TreeItem {
   item.iconPath = isTicked
     ? new vscode.ThemeIcon("pass-filled", new vscode.ThemeColor("testing.iconPassed"))
     : new vscode.ThemeIcon("circle-large");
-  const remark = remarkOn(entry, isTicked, reading);
+  const remark = isTicked && solved < count ? describeEarlierTick(count - solved) : remarkOn(entry, isTicked, reading);
   const showsCount = !entry.exercise && solved < count;
   item.description = remark ?? (showsCount ? `${solved}/${count}` : undefined);
   const label = [entry.title, `${solved} of ${count} solved`, remark].filter(Boolean).join(", ");
   item.accessibilityInformation = { label };
+  item.tooltip = label;
   return item;
 }
 

@@ -45,9 +45,9 @@ public sealed class CorePathTests(SampleBook book)
         await open.Page.EvaluateAsync("book.work.store.markSolved(['12.5'])");
         await open.ReopenAsync();
 
-        await Expect(open.Outputs("progress")).ToContainTextAsync("✔ Chapter 12: 0 of 1 core exercises solved");
+        await Expect(open.Outputs("progress")).ToContainTextAsync("✔ Chapter 12: Finished in an earlier edition");
         await open.GoAsync(new Uri(new Uri(chapter), "index.html").AbsoluteUri);
-        await Expect(open.Page.Locator(".chapter-progress")).ToContainTextAsync("✔ Core exercises solved");
+        await Expect(open.Page.Locator(".chapter-progress")).ToContainTextAsync("✔ Finished in an earlier edition");
     }
 
     [Fact]
