@@ -3,6 +3,8 @@ import type { CellSymbols, PageData, RunResult } from "../contract";
 import { element, required } from "../dom";
 import { LiveCell } from "./cell";
 import type { Engine } from "./engine";
+import type { NotebookFile } from "../saved-work/data/download";
+import { readJson } from "../saved-work/ui";
 import { buildGraph, type CellNode } from "../shared/graph";
 
 /** Identifies what an output was computed from. It is plain JSON, so it can be saved with the output. */
@@ -41,6 +43,7 @@ export class Notebook {
   readonly #originalSignatureOf: ReadonlyMap<LiveCell, string>;
   /** The symbols of a cell's last analyzed code, which stand in until the engine has analyzed the current code. */
   readonly #lastSymbols = new Map<LiveCell, CellSymbols>();
+  readonly #tags = new Map(readJson<NotebookFile>("notebook")!.cells.map(({ id, metadata }) => [id, metadata.tags]));
   #graph: CellNode[] | undefined;
   #added = 0;
 
@@ -83,6 +86,10 @@ export class Notebook {
 
   nodeOf(cell: LiveCell): CellNode {
     return this.graph[this.#cells.indexOf(cell)]!;
+  }
+
+  tagsOf(cell: LiveCell): readonly string[] {
+    return this.#tags.get(cell.key) ?? [];
   }
 
   setCode(cell: LiveCell, code: string): void {

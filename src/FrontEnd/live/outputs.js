@@ -26,6 +26,9 @@ const isBeginning = (element, old) =>
 // Displays may be updated by later cells, though not where a cell has run again since.
 const named = new Map();
 const owners = new WeakMap();
+// Each cell's panels of controls. They hold the reader's values, so they outlast a run that ends in an error.
+const panels = new WeakMap();
+const isPanel = (element) => element.localName === "control-panel";
 
 export class Outputs {
   #place;
@@ -38,6 +41,8 @@ export class Outputs {
     owners.set(place, this);
     place.setAttribute("aria-busy", "true");
     for (const old of place.children) delete old.dataset.new;
+    const shown = [...place.children].filter(isPanel);
+    panels.set(place, [...shown, ...(panels.get(place) ?? []).slice(shown.length)]);
   }
 
   add(html, id) {
@@ -83,13 +88,28 @@ export class Outputs {
     this.#isWaiting = false;
     if (owners.get(this.#place) !== this) return;
     this.#outputs.forEach(({ element }, i) => {
-      const old = this.#place.children[i];
-      if (old === element) return;
+      if (this.#place.children[i] === element) return;
       // A panel of controls stays, with the reader's values, and takes over the new one's outputs.
-      if (old?.take?.(element)) return void Object.assign(this.#outputs[i], { element: old }).element.setAttribute("data-new", "");
+      if (isPanel(element) && this.#reusePanel(i)) return;
+      const old = this.#place.children[i];
       if (old && (isSame(old, element) || (!isOver && isBeginning(element, old)))) old.dataset.new = "";
       else put(element, old, this.#place);
     });
+  }
+
+  /** Shows an output in the panel that was at its position among the cell's panels, if there was one. */
+  #reusePanel(index) {
+    const output = this.#outputs[index];
+    const position = this.#outputs.slice(0, index).filter(({ element }) => isPanel(element)).length;
+    const panel = panels.get(this.#place)[position];
+    if (!panel?.take) return false;
+    // The panel has to be on the page before it can draw, or ask its cell for the reader's values.
+    const old = this.#place.children[index] ?? null;
+    if (old !== panel) this.#place.insertBefore(panel, old);
+    if (panel !== output.element && !panel.take(output.element)) return false;
+    output.element = panel;
+    panel.dataset.new = "";
+    return true;
   }
 }
 

@@ -1,4 +1,4 @@
-// Runs cells on request, one at a time, each after the cells that it needs.
+// Runs cells on request, one at a time, each after the cells that it needs. Then it redraws what is out of date.
 import { type Content, element } from "../dom";
 import { announcementOf } from "./announcement";
 import type { LiveCell } from "./cell";
@@ -7,12 +7,15 @@ import { formatDuration, formatMegabytes } from "./format";
 import type { CellNode } from "../shared/graph";
 import type { Notebook } from "./notebook";
 import { RecordedOutputs } from "./recorded-outputs";
+import { factsOf } from "./redrawing";
 import type { Positions } from "../shared/controls/state";
+import { Redraws } from "../shared/redraws";
 import { applyPlan, intactRunOf, planRun, positionOf, type StackEntry } from "../shared/stack";
 
 export class Runner {
   readonly #notebook: Notebook;
   readonly #downloadBar = element("progress", { max: 1, ariaLabel: "Loading C#" });
+  readonly #redraws = new Redraws();
   #stack: StackEntry[] = [];
   #queue: Promise<unknown> = Promise.resolve();
   #stops = 0;
@@ -22,6 +25,7 @@ export class Runner {
   /** @param isBuilding Whether the engine is still being built. */
   constructor(notebook: Notebook, private readonly isBuilding: () => boolean) {
     this.#notebook = notebook;
+    for (const cell of notebook.data.cells) this.#redraws.approve(cell);
     notebook.engine.onLoading = (loaded, total) => this.#showDownload(loaded, total);
     notebook.engine.onStatus = (text) => this.#watched?.showActivity(text);
     notebook.engine.onStop = () => { this.#stack = []; };
@@ -49,6 +53,8 @@ export class Runner {
       if (!cell.isQueued) return;
       await this.#runWithDependencies(cell);
       cell.isQueued = false;
+      // What couldn't be redrawn stays marked.
+      this.#redraw().catch(() => {});
     }).catch((error: Error) => {
       if (error instanceof Stopped) return;
       cell.isQueued = false;
@@ -71,7 +77,11 @@ export class Runner {
     return call().then(async (html) => {
       if (html !== undefined) return html;
       this.run(cell);
-      return await call() ?? Promise.reject(new Error("The cell couldn't run. The line under its code says why."));
+      const retried = await call();
+      if (retried !== undefined) return retried;
+      // The picture no longer fits its controls, even if the reader's fix brings back the code that drew it.
+      this.#notebook.discardResult(cell);
+      throw new Error("The cell couldn't run. The line under its code says why.");
     });
   }
 
@@ -114,6 +124,32 @@ export class Runner {
     return result;
   }
 
+  // Each cell is a job of its own, so that the reader's next run or move waits for one cell at most.
+  async #redraw(): Promise<void> {
+    const stops = this.#stops;
+    const isWanted = (): boolean => stops === this.#stops && !this.#notebook.cells.some(({ isQueued }) => isQueued);
+    while (await this.#enqueue(async () => isWanted() && this.#redrawNextCell()));
+  }
+
+  /** Runs one cell toward the next redraw, and says whether there was one. */
+  async #redrawNextCell(): Promise<boolean> {
+    const notebook = this.#notebook;
+    await notebook.analyze();
+    const plan = this.#redraws.plan(this.#stack, notebook.graph, (node) => factsOf(notebook, this.#cellOf(node)));
+    if (!plan) return false;
+    const next = plan.cells[0]!;
+    const cell = this.#cellOf(next);
+    applyPlan(this.#stack, plan);
+    cell.showStatus("Updating");
+    try {
+      await this.#execute(next);
+    } catch (error) {
+      cell.showStatus("Stopped");
+      throw error;
+    }
+    return true;
+  }
+
   // Each run reveals what the cell mutates, and the reader may still be typing, so every step is planned afresh.
   async #runWithDependencies(cell: LiveCell): Promise<void> {
     const notebook = this.#notebook;
@@ -151,6 +187,7 @@ export class Runner {
     const touched = [...node.touches].map(({ key }) => positionOf(stack, key));
     const request = { name: cell.name, keep: stack.length, usings: node.usings, watch: known ? [] : touched };
     const outputs = new RecordedOutputs(cell.outputs);
+    this.#redraws.recordStart(node);
     try {
       // A skipped cell still takes its place on the engine's stack.
       const result = await notebook.engine.run({ ...request, code: unset ? "" : cell.code }, outputs);
@@ -162,6 +199,7 @@ export class Runner {
 
       const entry = { node, mutated, failed: !result.ok && !reason, unsupported: Boolean(reason), controls: result.controls };
       stack.push(entry);
+      if (!entry.failed) this.#redraws.recordSuccess(node);
       notebook.recordResult(cell, node, mutated, result, outputs.html);
       return entry;
     } catch (error) {

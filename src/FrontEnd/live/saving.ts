@@ -1,5 +1,4 @@
 // Connects the live cells to the reader's saved work.
-import type { NotebookFile } from "../saved-work/data/download";
 import { progressFile } from "../saved-work/data/store";
 import { AddedCells } from "../saved-work/live/added-cells";
 import { showConflicts } from "../saved-work/live/conflicts";
@@ -8,7 +7,7 @@ import { Session } from "../saved-work/live/session";
 import { addShareButtons } from "../saved-work/live/share";
 import { SharedCode } from "../saved-work/live/shared-code";
 import { keepVerdicts } from "../saved-work/live/verdicts";
-import { readJson, readWorkData } from "../saved-work/ui";
+import { readWorkData } from "../saved-work/ui";
 import type { Editors } from "./editors";
 import type { Notebook } from "./notebook";
 import { offerReleases } from "./releases";
@@ -44,10 +43,9 @@ export async function restoreWork(notebook: Notebook, editors: Editors, runner: 
 }
 
 function announceSlowCells(notebook: Notebook): void {
-  const source = readJson<NotebookFile>("notebook")!;
   const { cells } = session;
   for (const cell of notebook.cells) {
-    const tags = source.cells.find(({ id }) => id === cell.key)?.metadata.tags ?? [];
+    const tags = notebook.tagsOf(cell);
     const statedSeconds = Number(/^takes-(\d+)-s$/m.exec(tags.join("\n"))?.[1] ?? 0);
     const milliseconds = cells.get(cell.key)?.milliseconds ?? 1000 * statedSeconds;
     if (milliseconds) cell.showStatus(`Takes about ${Math.round(milliseconds / 1000)} s`);

@@ -20,6 +20,8 @@ export interface CellNode extends SourceCell {
   reads: Set<CellNode>;
   /** The keys of the cells whose variables it may change. */
   mutates: Set<string>;
+  /** The names that it mentions, directly or through a function. */
+  names: Set<string>;
   /** The namespaces imported by the cells above. */
   usings: string[];
   hasSideEffects: boolean;
@@ -61,6 +63,7 @@ function buildNode(cell: SourceCell, above: readonly CellNode[], known: KnownMut
   const mutated = [...touches].filter((node) => seen?.includes(node.key) ?? true);
   return {
     ...cell, index: above.length, needs, touches, reads, usings, signature,
+    names: new Set([cell.symbols, ...bindings.map(({ declaration }) => declaration)].flatMap(({ uses }) => uses)),
     mutates: new Set(mutated.map((node) => node.key)),
     hasSideEffects: cell.symbols.hasSideEffects || bindings.some(({ declaration }) => declaration.hasSideEffects),
   };

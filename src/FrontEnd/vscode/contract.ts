@@ -117,6 +117,20 @@ export interface ShowVerdict {
   text: string;
 }
 
+/** A result that is out of date: its cell's key, and the ID of its first output. */
+export interface StaleResult {
+  key: string;
+  outputId: string;
+}
+
+/** The extension to the same renderer: all of the notebook's results that are out of date. */
+export interface ShowStale {
+  stale: StaleResult[];
+}
+
+/** That renderer to the extension. It asks for those results when it starts, and the reader can ask to update one. */
+export type StaleRequest = { type: "listStale" } | { type: "update"; cell: string };
+
 /** The buttons and folds of one Markdown cell. */
 export interface Menu {
   key: string;

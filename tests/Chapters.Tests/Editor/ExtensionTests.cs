@@ -31,7 +31,7 @@ public sealed class ExtensionTests
         Assert.Empty(server.Engines);
         Assert.Equal(original, File.ReadAllBytes(Path.Combine(server.Workspace, FirstChapter)));
 
-        await window.TrustAsync("\nusing System.Text;", direction: -1, waitsForFolding: false);
+        await window.TrustAsync("\n// Mine.", direction: -1, waitsForFolding: false);
         await ExpectPictureUnderItsCellAsync(window);
         await Assertions.Expect(window.Text.Locator("img[alt^='left ends up with apples']")).ToBeHiddenAsync();
         await PredictAndCloseAsync(window, server);
@@ -146,7 +146,7 @@ public sealed class ExtensionTests
             .WithMetadata("mutations", new JsonObject());
         (await NotebookRunner.RunAsync(notebook, new(), TestContext.Current.CancellationToken)).Document.Save(path);
         var window = await server.OpenAsync(name);
-        await window.TrustAsync("\nusing System.Text;", direction: -1, waitsForFolding: false);
+        await window.TrustAsync(direction: -1, waitsForFolding: false);
         var panel = window.Text.Locator("control-panel");
         var slider = panel.GetByRole(AriaRole.Slider, new() { Name = "People" });
 
@@ -157,7 +157,8 @@ public sealed class ExtensionTests
         Assert.Equal(2, await panel.Locator(".setting.harm").CountAsync());
         await window.LeaveOutputAsync(window.Line("int Share"));
         await window.RunInsteadAsync(window.Line("int Share"), "int Share(int n) { while (n == 4) { } return 30 / n; }");
-        await panel.Locator(".progress").GetByText("0 of 4 tried").WaitForAsync();
+        await panel.Locator("pre").GetByText("15 each").WaitForAsync();
+        Assert.Equal(0, await panel.Locator(".setting.harm").CountAsync());
         await slider.PressAsync("ArrowRight");
         await panel.Locator("pre").GetByText("10 each").WaitForAsync();
         await slider.PressAsync("End");

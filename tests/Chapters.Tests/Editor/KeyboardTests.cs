@@ -38,6 +38,7 @@ public sealed class KeyboardTests
         ("more", NotebookText.Code("2 > 1"), """{ "answer": { "choice": "yes" }, "guesses": ["no", "yes"] }"""),
         ("more-why", NotebookText.Markdown("It compares.\n\n### Exercise: the cart"), "{}"),
         ("stub", NotebookText.Code("Chapter00.RepairCart.Check(Misspelled)"), """{ "tags": ["exercise"] }"""),
+        ("tall", NotebookText.Code("for (var line = 1; line <= 50; line++) display($\"Line {line}\");"), "{}"),
         ("edit-why", NotebookText.Markdown("<details><summary>Answer</summary>\n\nIt doubles.\n\n</details>"), "{}"),
         ("q-even", NotebookText.Markdown(Question), "{}"),
     ];
@@ -68,7 +69,8 @@ public sealed class KeyboardTests
         var description = await window.Page.Locator(".focused [id^=aria-markup-cell]").TextContentAsync();
         Assert.Contains("Which is even?", description);
         Assert.DoesNotContain("is right", description);
-        await ChooseAsync(window, "edit-why", "Show: Answer", expected: "It doubles.");
+        await StepPastATallResultAsync(window);
+        await ChooseAsync(window, "Show: Answer", expected: "It doubles.");
         Assert.Contains("q-even", File.ReadAllText(Path.Combine(server.Workspace, ".answers.json")));
     }
 
@@ -95,9 +97,22 @@ public sealed class KeyboardTests
         await window.Text.GetByText(explanation).WaitForAsync();
     }
 
+    // This selects the next text, which stays below the window.
+    private static async Task StepPastATallResultAsync(EditorWindow window)
+    {
+        await SelectAsync(window, "tall");
+        await window.Page.Keyboard.PressAsync("Shift+Enter");
+        await window.SavedAsync(Name, notebook => notebook.ToJson().Contains("Line 50"));
+    }
+
     private static async Task ChooseAsync(EditorWindow window, string id, string choice, string expected)
     {
         await SelectAsync(window, id);
+        await ChooseAsync(window, choice, expected);
+    }
+
+    private static async Task ChooseAsync(EditorWindow window, string choice, string expected)
+    {
         await window.Page.Keyboard.PressAsync("Alt+a");
         await window.Page.GetByPlaceholder("Choose one").FillAsync(choice);
         await window.Page.Locator(".quick-input-list .focused", new() { HasText = choice }).WaitForAsync();

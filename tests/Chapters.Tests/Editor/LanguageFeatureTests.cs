@@ -20,7 +20,7 @@ public sealed class LanguageFeatureTests
         notebook.WithCells(needed).Save(path);
         var window = await server.OpenAsync(Chapter);
         var page = window.Page;
-        await window.TrustAsync("\nusing System.Text;");
+        await window.TrustAsync();
 
         await window.PressAtAsync("app.Map(async", "Control+ArrowRight");
         await page.Locator(".monaco-editor.focused .line-numbers").First.WaitForAsync();

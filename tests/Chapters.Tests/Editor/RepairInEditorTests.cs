@@ -24,8 +24,8 @@ public sealed class RepairInEditorTests
         notebook.WithCells(needed).Save(path);
         var window = await server.OpenAsync(Chapter);
         await window.Page.SetViewportSizeAsync(1366, 768);
-        await window.TrustAsync("\nusing System.Text;");
-        await window.Row("08 Failure modes, 0 of 1 solved").Locator(".codicon-pass-filled").WaitForAsync();
+        await window.TrustAsync();
+        await window.Row("08 Failure modes, 0 of 1 solved, Finished in an earlier edition").Locator(".codicon-pass-filled").WaitForAsync();
 
         await (await window.ScrollToAsync(window.Line("throw new NotSolvedException"))).ClickAsync();
         await window.Page.Keyboard.PressAsync("Home");

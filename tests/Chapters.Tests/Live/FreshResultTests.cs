@@ -86,7 +86,6 @@ public sealed class FreshResultTests(LiveEngine engine)
         var before = await open.Page.Locator($"#cell-{replay} > .outputs > figure").ElementHandleAsync();
 
         await TypeAsync(open, rule, "class SkipsLogCheck : RaftRules { public override int Majority(int members) => 1; }");
-        await RunAsync(open, rule);
         await Assertions.Expect(open.Page.Locator($"#cell-{replay} .stale-notice")).ToBeVisibleAsync();
         await RunAsync(open, replay);
 

@@ -50,6 +50,40 @@ public sealed class LiveControlTests(LiveEngine engine)
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
+    public async Task Controls_AfterTheCellAboveHasRun_RedrawAtTheirValuesDespiteErrorsInBetween()
+    {
+        var (open, rule, panel) = await OpenAsync();
+        var slider = panel.GetByRole(AriaRole.Slider, new() { Name = "People" });
+        await slider.PressAsync("ArrowRight");
+        await Expect(panel.Locator(".value")).ToHaveTextAsync("6 each");
+
+        await RunRuleAsync("int Share(int n) => 30 / n;");
+        await Expect(panel.Locator(".value")).ToHaveTextAsync("15 each");
+
+        await RunRuleAsync("int Share(int n) => 30 /;");
+        await Expect(rule.Locator(".error")).ToBeVisibleAsync();
+        await slider.PressAsync("ArrowRight");
+        await Expect(panel.Locator(".notice")).ToContainTextAsync("couldn't run");
+        await RunRuleAsync("int Share(int n) => 30 / n;");
+        await Expect(panel.Locator(".value")).ToHaveTextAsync("10 each");
+
+        // The panel's own cell no longer compiles, so an error takes its place.
+        await RunRuleAsync("int Split(int n) => 60 / n;");
+        await Expect(panel).ToHaveCountAsync(0);
+        await RunRuleAsync("int Share(int n) => 60 / n;");
+        await Expect(panel.Locator(".value")).ToHaveTextAsync("20 each");
+        await Expect(open.Page.Locator(".outputs:has(> control-panel) > .error")).ToHaveCountAsync(0);
+        Assert.Empty(open.Problems);
+
+        async Task RunRuleAsync(string code)
+        {
+            await rule.Locator(".cm-content").FillAsync(code);
+            await open.Page.Keyboard.PressAsync("Control+Enter");
+        }
+    }
+
+    [Fact]
     [Trait("Runs", "InFull")]
     public async Task Controls_AfterAnEndlessLoopIsStopped_WorkAgain()
     {

@@ -44,7 +44,7 @@ public sealed class DependencyTests(FrozenLiveBook book)
     }
 
     [Fact]
-    public async Task Edit_MarksDependentOutputsUntilTheyRunOrItIsUndone()
+    public async Task Edit_MarksDependentOutputsUntilItIsUndone()
     {
         var open = await book.OpenAsync();
         var stale = open.Page.Locator(".stale-notice");
@@ -53,12 +53,36 @@ public sealed class DependencyTests(FrozenLiveBook book)
         await Assertions.Expect(stale).ToHaveCountAsync(4);
         Assert.Equal([5, 6, 7, 8], await NumbersAsync(open, ".cell.stale"));
 
-        await RunAsync(open, 5);
-        await Assertions.Expect(stale).ToHaveCountAsync(3);
-
         await open.Page.Locator("#cell-4 .undo").ClickAsync();
-        await Assertions.Expect(stale).ToHaveCountAsync(2);
-        Assert.Equal([4, 5], await NumbersAsync(open, ".cell.stale"));
+        await Assertions.Expect(stale).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task Run_OfAnEditedCell_RedrawsTheResultsOnShow()
+    {
+        var open = await book.OpenAsync();
+        await TypeAsync(open, 4, "var sim = 1;");
+
+        await RunAsync(open, 4);
+
+        await Assertions.Expect(open.Page.Locator("#cell-8 > .outputs")).ToContainTextAsync("Cell 8: ");
+        await Assertions.Expect(open.Page.Locator(".stale-notice")).ToHaveCountAsync(0);
+        Assert.Equal([1, 2, 4, 5, 6, 7, 8], await NumbersAsync(open, ".cell:has(.state:not(:empty))"));
+    }
+
+    [Fact]
+    public async Task Run_OfAnEditedCell_LeavesAResultBehindAPredictionMarked()
+    {
+        var open = await book.OpenAsync(new() { Predicts = true });
+        await TypeAsync(open, 10, "var RunTwoWriters = 1;");
+
+        await RunAsync(open, 10);
+        // A redraw would have its first turn before this run.
+        await RunAsync(open, 9);
+
+        Assert.Equal([1, 9, 10], await NumbersAsync(open, ".cell:has(.state:not(:empty))"));
+        await open.Page.Locator("#cell-10 .guess .show").ClickAsync();
+        await Assertions.Expect(open.Page.Locator("#cell-13 .stale-notice")).ToBeVisibleAsync();
     }
 
     [Fact]

@@ -3,6 +3,7 @@ import type * as vscode from "vscode";
 import type { CellSymbols } from "../../contract";
 import { buildGraph, type CellNode } from "../../shared/graph";
 import { hash } from "../../shared/hash";
+import { Redraws } from "../../shared/redraws";
 import type { PublishedCell } from "../contract";
 import { codeCells, keyOf, textOf } from "./cells";
 
@@ -22,6 +23,7 @@ export interface Remembered {
 type Source = Pick<PublishedCell, "key" | "code"> & Partial<PublishedCell>;
 
 export class Dependencies {
+  readonly redraws = new Redraws();
   readonly #symbols: Map<string, CellSymbols>;
   readonly #mutations: Map<string, readonly string[]>;
   /** The signature that each cell's output was computed with. */
@@ -100,6 +102,7 @@ export class Dependencies {
     this.#hasBaseline = true;
     const recorded = new Map(this.published.map(({ key, mutates }) => [key, mutates ?? undefined]));
     const published = buildGraph(this.#describe(this.published), ({ key }) => recorded.get(key));
+    for (const cell of this.#describe([...this.published, ...this.#opened])) this.redraws.approve(cell);
     for (const { key, signature } of published) {
       if (recorded.get(key)) this.#mutations.set(signature, recorded.get(key)!);
     }

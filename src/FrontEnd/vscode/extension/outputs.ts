@@ -101,6 +101,9 @@ export function isVerdict({ items }: vscode.NotebookCellOutput): boolean {
   return new TextDecoder().decode(html?.data).startsWith('<div role="status"');
 }
 
+export const isPanel = ({ items }: vscode.NotebookCellOutput): boolean =>
+  items.some(({ mime }) => mime === CONTROLS_MIME_TYPE);
+
 /** Whether it's one of the two warnings in CSharpSession.cs that an interrupt has left code running. */
 export function warnsOfRunningCode({ output }: OutputMessage): boolean {
   const isWarning = output?.output_type === "stream" && output.name === "stderr";

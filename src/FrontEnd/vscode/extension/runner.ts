@@ -1,4 +1,5 @@
 // Runs one notebook's cells on request, one at a time, each after the cells that it needs.
+// Then it redraws what is out of date.
 import * as vscode from "vscode";
 import type { ControlState, Positions } from "../../shared/controls/state";
 import { applyPlan, intactRunOf, planRun, positionOf, type StackEntry } from "../../shared/stack";
@@ -8,6 +9,7 @@ import { Stopped } from "./engine";
 import { explainMissingSetup } from "./new-notebook";
 import { asRunOn, currentRunOf, isOutdated } from "./on-top";
 import { CellOutputs, errorOutput, type OutputMessage } from "./outputs";
+import { factsOf } from "./redrawing";
 import type { Session } from "./sessions";
 
 const ONLY_IMPORTS = /^(#!import "[^"]*setup\.csx"\s*)+$/;
@@ -35,7 +37,8 @@ export class Runner {
   #count = 0;
   #interrupt = new vscode.CancellationTokenSource();
   #working: Promise<void> | undefined;
-  #moving: Promise<unknown> | undefined;
+  /** The end of the runs, moves and redraws, which take turns on the engine. */
+  #queue: Promise<unknown> = Promise.resolve();
   /** The running cell, unless its result is hidden, because its activity could answer a prediction too. */
   #watched: vscode.NotebookCell | undefined;
 
@@ -49,20 +52,25 @@ export class Runner {
       this.#executions.set(cell, this.controller.createNotebookCellExecution(cell));
       this.#waiting.push(cell);
     }
-    return this.#working ??= this.#work().finally(() => { this.#working = undefined; });
+    const { token } = this.#interrupt;
+    return this.#working ??= this.#work().finally(() => {
+      this.#working = undefined;
+      // What couldn't be redrawn stays marked.
+      if (this.session.isRepeatable) this.#redraw(token).catch(() => {});
+    });
   }
 
   /** Calls the function behind one of a cell's panels. Resolves to undefined if the cell has to run first. */
   async move(cell: vscode.NotebookCell, panel: number, positions: Positions): Promise<ControlState | undefined> {
     const { token } = this.#interrupt;
     await this.#working;
-    const control = this.controlOf(cell, panel);
-    if (control === undefined && !token.isCancellationRequested) return undefined;
-    if (control === undefined || token.isCancellationRequested) throw new Stopped("Stopped.");
-    this.#runOf(cell)!.hasMoved = true;
-    const moving = this.session.engine.move(control, positions, token);
-    this.#moving = moving.catch(() => {});
-    return await moving ?? Promise.reject(new Stopped("Stopped."));
+    return this.#enqueue(async () => {
+      if (token.isCancellationRequested) throw new Stopped("Stopped.");
+      const control = this.controlOf(cell, panel);
+      if (control === undefined) return undefined;
+      this.#runOf(cell)!.hasMoved = true;
+      return await this.session.engine.move(control, positions, token) ?? Promise.reject(new Stopped("Stopped."));
+    });
   }
 
   /** Finds the ID of one of a cell's panels, if its function is ready to be called. */
@@ -80,8 +88,8 @@ export class Runner {
     for (let cell; (cell = this.#waiting.shift());) {
       const execution = this.#executions.get(cell)!;
       execution.start(Date.now());
-      await this.#moving;
-      const ok = await this.#runTarget(cell, this.#interrupt.token).catch((error: Error) => {
+      const { token } = this.#interrupt;
+      const ok = await this.#enqueue(() => this.#runTarget(cell, token)).catch((error: Error) => {
         if (error instanceof Stopped) return undefined;
         void execution.appendOutput(errorOutput("EngineError", error.message));
         return false;
@@ -91,6 +99,32 @@ export class Runner {
       if (!ok) this.#cancelWaiting();
       this.session.announceChange();
     }
+  }
+
+  #enqueue<Result>(job: () => Promise<Result>): Promise<Result> {
+    const result = this.#queue.then(job);
+    this.#queue = result.catch(() => {});
+    return result;
+  }
+
+  // Each cell is a job of its own, so that the reader's next run or move waits for one cell at most.
+  async #redraw(token: vscode.CancellationToken): Promise<void> {
+    while (await this.#enqueue(() => this.#redrawNextCell(token)));
+  }
+
+  /** Runs one cell toward the next redraw, and says whether there was one. */
+  async #redrawNextCell(token: vscode.CancellationToken): Promise<boolean> {
+    const { session } = this;
+    const { dependencies } = session;
+    // An empty stack means that the engine has been stopped, and analyzing would start another.
+    if (session.stack.length === 0) return false;
+    const graph = await session.analyze();
+    if (this.#working || token.isCancellationRequested) return false;
+    const plan = dependencies.redraws.plan(session.stack, graph, ({ index }) => factsOf(dependencies, graph[index]!));
+    if (!plan) return false;
+    applyPlan(session.stack, plan);
+    await this.#execute(graph[plan.cells[0]!.index]!, undefined, token, { toGo: 0, isPlanned: true });
+    return true;
   }
 
   #end(execution: vscode.NotebookCellExecution, ok: boolean | undefined): void {
@@ -140,7 +174,7 @@ export class Runner {
       applyPlan(session.stack, plan);
       const ok = await this.#execute(next, cell, token, { toGo: plan.cells.length - 1, isPlanned: true });
       if (next === target) return ok;
-      if (!ok) return this.#blame(next, cell, token);
+      if (!ok) return this.#blame(next, target, token);
     }
   }
 
@@ -155,14 +189,17 @@ export class Runner {
     for (const [index, node] of [...chosen ?? [], target].entries()) {
       if (!chosen || token.isCancellationRequested) return undefined;
       const ok = await this.#execute(asRunOn(session.stack, node), cell, token, { toGo: chosen.length - index, isPlanned: false });
-      if (!ok) return node === target ? false : this.#blame(node, cell, token);
+      if (!ok) return node === target ? false : this.#blame(node, target, token);
     }
     // The reader has decided to skip the others, and isn't asked again.
     session.stack.push(...skipped.map((node) => ({ node, mutated: [], failed: true, unsupported: false })));
     return true;
   }
 
-  async #execute(node: Node, target: vscode.NotebookCell, token: vscode.CancellationToken, { toGo, isPlanned }: Step): Promise<boolean> {
+  /** @param target The cell that the reader asked for. A redraw has none. */
+  async #execute(
+    node: Node, target: vscode.NotebookCell | undefined, token: vscode.CancellationToken, { toGo, isPlanned }: Step,
+  ): Promise<boolean> {
     const { engine, stack, dependencies } = this.session;
     // An output that the reader didn't ask for could answer a prediction, so it only replaces an earlier one.
     const isShown = !isPlanned || node.cell === target || node.cell.outputs.length > 0;
@@ -177,11 +214,13 @@ export class Runner {
     let finish = run.isShown ? this.#begin(node, number, target) : undefined;
     let ok: boolean | undefined;
     this.#watched = isShown ? node.cell : undefined;
+    dependencies.redraws.recordStart(node);
     try {
       const result = await engine.run(request, token);
       const mutated = known ?? result.mutated.map((position) => stack[position]!.node.key);
       ok = result.ok;
       stack.push({ node, mutated, failed: !ok, unsupported: false, controls: run.outputs.controls });
+      if (ok) dependencies.redraws.recordSuccess(node);
       if (ok && isPlanned) dependencies.recordMutations(node, mutated);
       if (!ok && !run.isShown && !token.isCancellationRequested) {
         run.isShown = true;
@@ -199,7 +238,9 @@ export class Runner {
   }
 
   /** Clears a cell's outputs for a run, and returns a function that ends it. */
-  #begin({ cell, ...node }: Node, number: number, target: vscode.NotebookCell): (ok: boolean | undefined) => void {
+  #begin(
+    { cell, ...node }: Node, number: number, target: vscode.NotebookCell | undefined,
+  ): (ok: boolean | undefined) => void {
     const execution = this.#executions.get(cell) ?? this.controller.createNotebookCellExecution(cell);
     if (cell !== target) {
       this.#executions.set(cell, execution);
@@ -216,10 +257,12 @@ export class Runner {
     };
   }
 
-  async #blame(failed: Node, target: vscode.NotebookCell, token: vscode.CancellationToken): Promise<false | undefined> {
+  async #blame(failed: Node, target: Node, token: vscode.CancellationToken): Promise<false | undefined> {
     if (token.isCancellationRequested) return undefined;
     const message = `This cell needs one above it, which failed. That cell starts with: ${failed.code.split("\n")[0]}`;
-    await this.#executions.get(target)!.replaceOutput(errorOutput("DependencyError", message));
+    await this.#executions.get(target.cell)!.replaceOutput(errorOutput("DependencyError", message));
+    // The error is this cell's result now, and goes out of date once the cell above is fixed.
+    this.session.dependencies.recordOutput(target);
     return false;
   }
 

@@ -1,6 +1,7 @@
-// Marks the outputs that an edit has made stale.
+// Marks the results that an edit has made stale, in their cell's status bar and in the output itself.
 import * as vscode from "vscode";
-import { NOTEBOOK_TYPE, rangeOf } from "./cells";
+import type { ShowStale, StaleRequest } from "../contract";
+import { codeCells, idOf, keyOf, NOTEBOOK_TYPE, rangeOf } from "./cells";
 import type { Session, Sessions } from "./sessions";
 
 /** How long typing must pause before the edit is analyzed. */
@@ -17,8 +18,25 @@ export function markStaleOutputs(sessions: Sessions): vscode.Disposable {
     return stale.get(session)!;
   };
 
+  const channel = vscode.notebooks.createRendererMessaging("fundamentals.text");
+  const markOutputs = (editor: vscode.NotebookEditor): void => {
+    const session = sessions.find(editor.notebook);
+    const cells = session ? [...staleIn(session)].filter(({ outputs }) => outputs.length > 0) : [];
+    const message: ShowStale = { stale: cells.map((cell) => ({ key: keyOf(cell), outputId: idOf(cell.outputs[0]!) })) };
+    void channel.postMessage(message, editor);
+  };
+
   return vscode.Disposable.from(
-    sessions.onDidChange(() => { stale = new Map(); }),
+    sessions.onDidChange(() => {
+      stale = new Map();
+      vscode.window.visibleNotebookEditors.forEach(markOutputs);
+    }),
+    vscode.window.onDidChangeVisibleNotebookEditors((editors) => editors.forEach(markOutputs)),
+    channel.onDidReceiveMessage(({ editor, message }) => {
+      const request = message as StaleRequest;
+      if (request.type === "listStale") markOutputs(editor);
+      if (request.type === "update") update(editor.notebook, request.cell);
+    }),
     vscode.notebooks.registerNotebookCellStatusBarItemProvider(NOTEBOOK_TYPE, {
       onDidChangeCellStatusBarItems: sessions.onDidChange,
       provideCellStatusBarItems(cell) {
@@ -35,6 +53,12 @@ export function markStaleOutputs(sessions: Sessions): vscode.Disposable {
       timer = setTimeout(() => void sessions.find(notebook)?.analyze().catch(() => {}), PAUSE_MS);
     }),
   );
+}
+
+function update(notebook: vscode.NotebookDocument, key: string): void {
+  const ranges = codeCells(notebook).filter((cell) => keyOf(cell) === key).map(rangeOf);
+  if (ranges.length === 0) return;
+  void vscode.commands.executeCommand("notebook.cell.execute", { ranges, document: notebook.uri });
 }
 
 function notice(cell: vscode.NotebookCell): vscode.NotebookCellStatusBarItem {

@@ -8,9 +8,12 @@ import { addHelpButtons } from "../../shared/exercise-help";
 import { guessLine, showGuess } from "../../shared/guess";
 import { hash } from "../../shared/hash";
 import { Question } from "../../shared/question";
-import type { KeyboardMessage, KeyboardRequest, Prediction, ShowVerdict, TextRequest, TextState } from "../contract";
+import type {
+  KeyboardMessage, KeyboardRequest, Prediction, ShowStale, ShowVerdict, StaleRequest, TextRequest, TextState,
+} from "../contract";
 import { keepAnswersUnspoken, menuOf, press, showShortcut, usesScreenReader } from "./keyboard";
 import { showOutput, showParts, showVerdict } from "./scrolling";
+import { StaleMarks } from "./stale-marks";
 import { loadStyles } from "./styles";
 
 interface MarkdownIt {
@@ -30,7 +33,7 @@ const TRUST_NOTE = `<blockquote><p><strong>VS Code is in Restricted Mode.</stron
 const MAY_HAVE_ANSWER = /^q-|-why$/;
 
 const connected = new Set<CourseText>();
-let send: (request: TextRequest | KeyboardRequest) => void;
+let send: (request: TextRequest | KeyboardRequest | StaleRequest) => void;
 let styles: Promise<CSSStyleSheet> | undefined;
 
 /** Wraps a Markdown cell. It stays as it is until the extension says that the notebook is one of the course's. */
@@ -166,12 +169,15 @@ function announce(text: string): void {
 
 export const activate: ActivationFunction = async (context) => {
   send = (request) => context.postMessage?.(request);
-  context.onDidReceiveMessage?.((message: TextState | ShowVerdict | KeyboardMessage) => {
+  const marks = new StaleMarks(send);
+  context.onDidReceiveMessage?.((message: TextState | ShowVerdict | ShowStale | KeyboardMessage) => {
     if ("type" in message) void operate(message);
+    else if ("stale" in message) marks.show(message.stale);
     else if ("outputIds" in message) void presentVerdict(message);
     else void updateText(message);
   });
   customElements.define("course-text", CourseText);
+  send({ type: "listStale" });
 
   const markdown = await context.getRenderer("vscode.markdown-it-renderer") as unknown as
     { extendMarkdownIt(extend: (markdown: MarkdownIt) => void): void };
