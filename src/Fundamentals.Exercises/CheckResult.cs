@@ -51,9 +51,6 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
     /// <summary>Gets the sentence of the message that names the rule. A page leaves it out after the damage.</summary>
     internal string? BrokenRule { get; init; }
 
-    /// <summary>Gets whether the diagram says more than the log, as it does about a missed budget.</summary>
-    internal bool IsDiagramFirst { get; init; }
-
     /// <summary>Gets the log of a repair's failing run, or null.</summary>
     internal LogView? Log { get; init; }
 
@@ -77,8 +74,9 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
     {
         yield return $"{StatusText.Icon(Status)} {StatusText.Word(Status)}: {ExerciseId} {Title}";
         yield return Message;
+        var listsFaults = Failure is not null || Log is not null;
         if (Tried is not null)
-            yield return $"  tried:    {(Failure is null ? Tried : Tried.ReplaceLineEndings("\n            "))}";
+            yield return $"  tried:    {(listsFaults ? Tried.ReplaceLineEndings("\n            ") : Tried)}";
         if (Expected is not null && Harm is null)
             yield return $"  expected: {Expected}";
         if (Got is not null && Harm is null)
@@ -89,10 +87,10 @@ public sealed record CheckResult(string ExerciseId, string Title, CheckStatus St
             yield return $"  {row[0]}: {row[1]} (before: {row[2]})";
         foreach (var line in Failure?.Replay?.Lines() ?? [])
             yield return line;
-        if (Log is not null)
-            yield return LogText.Of(Log.Title, Log.Open);
         if (Diagram is not null)
             yield return Diagram.AltText;
+        if (Log is not null)
+            yield return LogText.Of(Log.Title, Log.Open);
         if (Note is not null)
             yield return $"Note: {Note}";
         if (HintCall is not null)

@@ -34,7 +34,7 @@ internal static class ExerciseHtml
         html.Append(Note(result.Note)).Append(OfferHints(result.HintCall)).Append("</div>");
         var log = result.Log is null ? "" : LogHtml.Of(result.Log) + FoldPrinted(result.Printed);
         var diagram = result.Diagram is null ? "" : DiagramHtml.Of(result.Diagram);
-        html.Append(result.IsDiagramFirst ? diagram + log : log + diagram);
+        html.Append(diagram).Append(log);
         return html.Append(result.Failure?.Replay is { } replay ? ReplayHtml.Of(replay) : "").ToString();
     }
 

@@ -61,6 +61,67 @@ public sealed class RunLogFoldingTests(SessionWithTheCourse course) : IClassFixt
     }
 
     [Fact]
+    public async Task Search_WithARemovalLongBeforeTheHarm_KeepsItOpenWithItsCommand()
+    {
+        var open = await OpenRowsAsync("""
+            record Expire;
+            FaultSearch.Run(sim =>
+            {
+                var visits = 0;
+                sim.AddService("db", db =>
+                {
+                    List<string> holders = ["Ann"];
+                    db.Map((Expire expire) =>
+                    {
+                        if (expire is Expire)
+                            holders.Clear();
+                    });
+                    db.Map("visit", () =>
+                    {
+                        if (visits < 0)
+                            visits = 0;
+                        visits++;
+                    });
+                });
+                sim.AddUser("Ann", async ann =>
+                {
+                    await ann.Call("db", new Expire());
+                    while (true)
+                        await ann.Call("db", "visit");
+                });
+                sim.Never("the limit is passed", () => visits > 30);
+                sim.RunFor(1.Seconds);
+            })
+            """);
+
+        Assert.Contains(open, row => row.Contains("holders.Clear()"));
+        Assert.Contains(open, row => row.Contains("new Expire()"));
+        Assert.InRange(open.Count(row => row.Contains("visits < 0")), 1, 2);
+    }
+
+    [Fact]
+    public async Task Record_ARestart_ShowsWhatTheStartupChangesButNotItsHandlers()
+    {
+        var open = await OpenRowsAsync("""
+            var restarted = new Simulation(seed: 1);
+            var restartLog = RunLog.Record(restarted);
+            Deploy(disk: []);
+            restarted.AddUser("Ann", ann => ann.Call("db", "m1"));
+            restarted.At(1.Seconds, () => restarted.Faults.Crash("db").Dispose());
+            restarted.RunFor(2.Seconds);
+
+            void Deploy(List<string> disk) => restarted.AddService("db", db =>
+            {
+                disk.RemoveRange(0, disk.Count);
+                db.Map((string entry) => disk.Add(entry));
+            });
+            restartLog
+            """);
+
+        Assert.Matches("RemoveRange.*disk loses \"m1\"", open[^1]);
+    }
+
+    [Fact]
     public async Task Repair_WithAHarmlessException_MarksOnlyTheDamageAndStatesItOnce()
     {
         using var progress = new TemporaryFolder();
@@ -86,10 +147,16 @@ public sealed class RunLogFoldingTests(SessionWithTheCourse course) : IClassFixt
         Assert.Contains("✘", red.TextContent);
         Assert.Contains("FormatException", page.QuerySelector(".run-log")!.TextContent);
         Assert.DoesNotMatch("FormatException|Invariant broken", page.QuerySelector("[role=status]")!.TextContent);
-        Assert.Matches("(?s)run-log.*<img", html);
+        Assert.Matches("(?s)<img.*run-log", html);
     }
 
     private static AngleSharp.Dom.IElement Parse(string html) => new HtmlParser().ParseDocument(html).Body!;
+
+    private async Task<List<string>> OpenRowsAsync(string code)
+    {
+        var page = Parse((await RunAsync(code)).TextOf(MimeBundle.Html)!);
+        return [.. page.QuerySelectorAll($"{OpenRows}:not(:has(details))").Select(row => row.TextContent)];
+    }
 
     private async Task<string> SearchAsync(int steps, string step)
     {

@@ -118,27 +118,13 @@ internal static class Words
             Text(string.Join(", ", shown is not null && names.Any(shown.Contains) ? names.Intersect(shown) : names));
     }
 
-    public static string Sentence(Fault fault)
+    public static string Sentence(Fault fault) => fault switch
     {
-        var (nodes, others) = (List([.. fault.Nodes.Select(Name)]), List([.. fault.Others.Select(Name)]));
-        return fault.Kind switch
-        {
-            _ when fault.Aim is not null => $"{fault}.",
-            FaultKind.Hold when fault.Nodes.Count + fault.Others.Count > 2 =>
-                $"The network holds back messages between {nodes} on one side and {others} on the other.",
-            FaultKind.Partition => $"A partition separates {nodes} from {others}.",
-            FaultKind.PartitionOneWay => $"A partition drops messages from {nodes} to {others}.",
-            FaultKind.Isolate => $"A partition cuts {nodes} off from the other nodes.",
-            FaultKind.Hold => $"The network holds back messages between {nodes} and {others}.",
-            FaultKind.Crash => $"{nodes} crashes.",
-            FaultKind.Pause => $"{nodes} pauses.",
-            FaultKind.Skew => $"{nodes}'s clock jumps {Offset(fault)}.",
-            FaultKind.Drift => $"{nodes}'s clock starts to run too {(fault.Rate > 0 ? "fast" : "slowly")}.",
-            FaultKind.Slow => $"Messages to and from {nodes} take {Numbers.Plain(fault.Factor)} times as long.",
-            FaultKind.Error => $"Calls to {nodes} are refused with an {Error(fault)}.",
-            _ => $"The network starts to duplicate {nodes}'s messages.",
-        };
-    }
+        { Kind: FaultKind.Crash, Aim: null } => $"{Name(fault.Nodes[0])} crashes.",
+        { Kind: FaultKind.Skew } => $"{Name(fault.Nodes[0])}'s clock jumps {Offset(fault)}.",
+        { Kind: FaultKind.Error, Aim: null } => $"Calls to {Name(fault.Nodes[0])} are refused with an {Error(fault)}.",
+        _ => $"{FaultWords.Of(fault, names => List([.. names.Select(Name)]))}.",
+    };
 
     // A record prints a collection as the name of its type, and null as nothing at all.
     private static bool HidesValues(string label) =>

@@ -26,7 +26,6 @@ internal sealed class StateLog
     private readonly Dictionary<(string Node, string Key), (string? Value, bool IsOwner)> _copies = [];
     private readonly SortedSet<string> _keys = new(StringComparer.Ordinal);
     private readonly List<(string Node, NodeTimer Timer, long SetBy)> _timers = [];
-    private readonly Dictionary<(string Node, TimeSpan At), List<object>> _canceledTimers = [];
 
     public List<ClockReading> WrongReadings { get; } = [];
 
@@ -71,21 +70,9 @@ internal sealed class StateLog
     public long StepThatSet(TraceEvent fired) => _timers.FindLast(entry =>
         entry.Node == fired.Node && entry.SetBy < fired.Id && ReferenceEquals(entry.Timer.Timer, fired.Detail)).SetBy;
 
-    /// <summary>
-    /// Records the timers that a crash is about to cancel, because they leave no event in the trace.
-    /// </summary>
-    public void RecordCrash(TimeSpan at, string node)
-    {
-        var pending = _timers.Where(entry => entry.Node == node && entry.Timer.IsPending);
-        _canceledTimers.TryAdd((node, at), [.. pending.Select(entry => entry.Timer.Timer)]);
-    }
-
     /// <summary>Lists the IDs of the steps whose timers haven't fired yet.</summary>
     public IEnumerable<long> StepsStillWaiting() =>
         _timers.Where(entry => entry.Timer.IsPending && entry.SetBy > 0).Select(entry => entry.SetBy).Distinct();
-
-    public List<object> TimersCanceled(string node, TimeSpan at) =>
-        _canceledTimers.GetValueOrDefault((node, at)) ?? [];
 
     private void RecordKeys(TimeSpan at, long cause, string node, IReplica store)
     {

@@ -209,7 +209,7 @@ internal sealed class LongVisit
     private Measurement Report(string script, LoggedRun replay)
     {
         var verdict = $"Invariant broken: {_sim.Violation}.";
-        var tried = IsCalm ? script : $"{script}. Replication to {string.Join(" and ", _lagging)} has stopped.";
+        var tried = _sim.Faults.Schedule is { Faults: not [] } faults ? $"{script}\n{FaultWords.Of(faults)}" : script;
         var got = _wrongAddress is null
             ? "a request that still hasn't succeeded after a minute"
             : $"reload {_reloads} shows {_wrongAddress}, {Words.Time(_sim.Now - _savedAt)} after that save";

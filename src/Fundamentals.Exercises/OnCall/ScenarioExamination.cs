@@ -153,7 +153,6 @@ internal sealed class ScenarioExamination(ScenarioExercise exercise, Action<Simu
         {
             Log = RunLog.Of(search).View(marks: []),
             Diagram = FailureStory.Draw(search.Trace, search.Failure!, search.Schedule, followsVerdict: true),
-            IsDiagramFirst = true,
         };
 
     private CheckResult Report(string verdict, SignedCopyShop version, FaultSearch search) =>

@@ -62,10 +62,6 @@ internal sealed class OverlappingHolders(Func<Shoppers, DeliveryDepot> build, Ac
         let delay = Fault.DelayMessage(Stalled, DatabaseName, Shoppers.Outage, number: number + 1)
         select new FaultSchedule(new ScheduledFault(repeat, TimeSpan.Zero), new ScheduledFault(delay, TimeSpan.Zero));
 
-    private static string Describe(ScheduledFault step) => step.For is { } length
-        ? $"{step.Fault} at {Words.Time(step.At)}, for {Words.Time(length)}"
-        : $"{step.Fault}";
-
     // The longest stall shows when Bob's order gets its turn, whatever the lease's length.
     private IEnumerable<FaultSchedule> ListOverlaps(Stall stall) =>
         Play(new(stall.Lasting(Shoppers.Outage)), watch).Simulation.Trace.DeliveriesTo(DatabaseName)
@@ -105,7 +101,7 @@ internal sealed class OverlappingHolders(Func<Shoppers, DeliveryDepot> build, Ac
             return run.FindHarm();
         });
         var verdict = $"Invariant broken: {sim.Violation}.";
-        var tried = string.Join('\n', faults.Faults.Select(Describe));
+        var tried = FaultWords.Of(faults);
         return new()
         {
             Shortfall = new(verdict, tried, DeliveryJob.Promise, sim.Outcome),

@@ -36,7 +36,7 @@ public sealed class InjectedErrorTests
         var text = Lifelines.Of(Run(breaksRule: true, Fault.FailResponse("bank", "shop"))).AltText;
 
         Assert.Contains("receipt 1 (replaced)", text);
-        Assert.Contains("shop gets an injected error for “charge”, and sends it again.", text);
+        Assert.Matches("bank → shop: [^;]*injected error;.*shop → bank: charge", text);
     }
 
     [Fact]

@@ -84,6 +84,23 @@ public sealed class StickyRepairTests() : RepairTests<Parts>(Chapter04.RepairSti
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
+    public void Check_AFailureThatNeedsAPartitionAndACrash_ListsBothInWords()
+    {
+        var waitsForA = PrimaryFor(5.Minutes) with { Database = Database(copies => copies[0]) };
+
+        var result = Check(waitsForA with { Load = LoadFromPrimaryAndLaterFromAnyReplica });
+
+        Assert.Matches("(?s)partition separates Primary and Replica A from Replica B.*Replica A crashes", result.Tried);
+
+        static Task<string> LoadFromPrimaryAndLaterFromAnyReplica(Client app, Dictionary<string, int> cookies)
+        {
+            var isRecent = app.Now < cookies["savedAtSeconds"].Seconds + 5.Minutes;
+            return (isRecent ? LoadFrom(200, "Primary") : LoadFrom(200, A, B))(app, cookies);
+        }
+    }
+
+    [Fact]
     public void Check_TheOriginal_StripesTheStaleReplica() =>
         Assert.Matches("Replica B holds: Elm St v41 .*out of date", Check(Original).Diagram!.AltText);
 

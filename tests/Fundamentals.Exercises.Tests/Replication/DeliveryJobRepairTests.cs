@@ -60,27 +60,6 @@ public sealed class DeliveryJobRepairTests() : RepairTests<JobDesign>(Chapter06.
         ["ignoring a refusal"] = ["Ann's lamp was confirmed, but", "Send worker 1: worker 1 confirms the lamp"],
     };
 
-    [Fact]
-    public void Draw_TheSameCallForAnotherCustomer_IsNotCalledARetry()
-    {
-        var (locks, worker, database) = Original;
-        var sim = new Simulation(seed: 1);
-        List<string> deliveries = [];
-        sim.AddService("lock", locks);
-        sim.AddService("worker", worker);
-        sim.AddService("database", db => database(db, deliveries));
-        sim.AddUser("Ann", ann => ann.Call("worker", "lamp", timeout: 10.Seconds));
-        sim.AddUser("Bob", after: 5.Seconds, bob => bob.Call("worker", "book"));
-        sim.Eventually("both orders are listed", () => deliveries.Count == 2);
-        sim.Faults.Begin(Fault.LoseMessage("database", "worker"));
-        sim.Run();
-
-        var picture = FailureStory.Draw(sim.Trace, sim.Violation!, sim.Faults.Schedule).AltText;
-
-        Assert.Contains("stops waiting for “LoadList”", picture);
-        Assert.DoesNotContain("sends it again", picture);
-    }
-
     private static Action<Service> Lock(double seconds = 0.5) => locks =>
     {
         var lastToken = 0;

@@ -52,8 +52,6 @@ internal sealed class FailedRun
 
     public TraceEvent EventOf(long id) => Trace.Events[(int)id - 1];
 
-    public IEnumerable<TraceEvent> EffectsOf(TraceEvent step) => _effects[step.Id];
-
     /// <summary>Lists the messages that a step sends, at once or after a backoff.</summary>
     public IEnumerable<Flight> SentBy(TraceEvent step)
     {
@@ -75,9 +73,7 @@ internal sealed class FailedRun
     public List<Flight> PathTo(TraceEvent effect) =>
         [.. CausesOf(effect).Select(Traffic.FlightOf).OfType<Flight>().DistinctBy(flight => flight.Sent.Id)];
 
-    /// <summary>Says whether a message changed its receiver. If that shows no state, any but a poll may have.</summary>
-    public bool MayWrite(Flight flight) =>
-        Holdings.Has(flight.Message.To) ? Traffic.ChangesReceiver(flight) : !Traffic.IsIdle(flight);
+    private IEnumerable<TraceEvent> EffectsOf(TraceEvent step) => _effects[step.Id];
 
     // A failed assertion leaves only the note that any exception does, so it's clear only if there are no others.
     private Violation? FindAssertion(string failure)

@@ -1,44 +1,30 @@
 using Fundamentals.Simulator;
-using Fundamentals.Tracing;
 using static Fundamentals.Charts.Diagrams.FailureWords;
 
 namespace Fundamentals.Charts.Diagrams;
 
 /// <summary>
-/// Chooses the sentences that explain a failure: the faults, the steps that are known to be harmful, and what
-/// connects them. If no step is known to be harmful, none is blamed.
+/// Chooses the numbered sentences of a failure: its faults and its damage. A reader takes any numbered step for the
+/// cause, which a trace can't show, so the steps in between get none.
 /// </summary>
-internal sealed class FailureFindings
+internal sealed class FailureFindings(FailedRun run)
 {
-    private const int MaxFaults = 4;
-    private const int MaxLinks = 3;
-
-    private readonly FailedRun _run;
-    private readonly Traffic _traffic;
-    private readonly List<Finding> _faults;
-    private readonly List<Flight> _struck;
-
-    public FailureFindings(FailedRun run)
-    {
-        _run = run;
-        _traffic = run.Traffic;
-        _faults = [.. new FaultFindings(run).Find().Take(MaxFaults)];
-        _struck = [.. _faults.SelectMany(fault => fault.Evidence).OfType<Flight>()];
-    }
+    private const int MaxFaults = 8;
 
     /// <summary>Lists them in order of time, with one for each event.</summary>
-    public List<Finding> Find() =>
-        [.. _faults.Concat(FindSteps()).GroupBy(finding => finding.Event.Id).OrderBy(same => same.Key).Select(Merge)];
+    public List<Finding> Find()
+    {
+        var all = new FaultFindings(run).Find().Take(MaxFaults).Concat(FindSteps());
+        return [.. all.GroupBy(finding => finding.Event.Id).OrderBy(same => same.Key).Select(Merge)];
+    }
 
     /// <summary>Lists those that aren't faults.</summary>
     public List<Finding> FindSteps()
     {
-        var harms = FindHarms();
-        if (harms is [] && _run.FailsAtEnd && StillWaiting.OfFailure(_run).ToList() is [_, ..] waiting)
-            return waiting;
-        var links = harms is [.., var last] ? LinksTo(EffectOf(last.Event)) : LinksFromFaults();
-        var marked = harms.SelectMany(harm => new[] { harm.Event.Id, EffectOf(harm.Event).Id });
-        return [.. links.OfType<Finding>().ExceptBy(marked, link => link.Event.Id).Take(MaxLinks), .. harms];
+        var damage = FindDamage();
+        var clock = FindWrongReading(damage is [.., var last] ? run.CausesOf(last.Event) : []);
+        var isNewEvent = clock is not null && !damage.Exists(finding => finding.Event.Id == clock.Event.Id);
+        return isNewEvent ? [clock!, .. damage] : damage;
     }
 
     private static Finding Merge(IEnumerable<Finding> same) => same.Last() with
@@ -47,79 +33,39 @@ internal sealed class FailureFindings
         Evidence = [.. same.SelectMany(finding => finding.Evidence)],
     };
 
-    private List<Finding> FindHarms()
+    // The check's own sentences come first. No single step breaks a rule about the ending, so none is red.
+    private List<Finding> FindDamage()
     {
-        if (_run.Harm is { Marks: [_, ..] marks })
+        if (run.Harm is { Marks: [_, ..] marks })
             return [.. marks.Select(mark => FindingOf(mark, isHarm: mark == marks[^1]))];
-        return _run.BreakingStep is { } step ? [new(step, $"{_run.Doing(step)}.") { IsHarm = true }] : [];
+        if (run.BreakingStep is { } step)
+            return [new(step, $"{run.Doing(step)}.") { IsHarm = true }];
+        return run.FailsAtEnd ? [.. StillWaiting.OfFailure(run)] : [];
     }
-
-    // A message that is marked where it's sent does its harm where it arrives.
-    private TraceEvent EffectOf(TraceEvent marked) =>
-        marked.Kind is TraceKind.Send && _traffic.FlightOf(marked) is { } flight && _traffic.HasArrived(flight)
-            ? flight.Arrival
-            : marked;
 
     private Finding FindingOf(HarmMark mark, bool isHarm) =>
-        new(_run.EventOf(mark.EventId), mark.Text) { IsHarm = isHarm };
+        new(run.EventOf(mark.EventId), mark.Text) { IsHarm = isHarm };
 
-    // The most telling come first.
-    private List<Finding?> LinksTo(TraceEvent harm)
+    // A wrong clock strikes no message. It takes effect where it's read, so that step belongs to the fault.
+    private Finding? FindWrongReading(List<TraceEvent> causesOfDamage)
     {
-        var reactions = new Reactions(_run, _run.CausesOf(harm));
-        var races = new Races(_run, harm, _struck);
-        var race = _run.Trace.Nodes.Contains(harm.Node) ? races.Find() : FindOverwrite();
-        var firstTime = _run.Harm is { Marks.Count: > 1 } ? null : races.FirstTime();
-        Finding?[] order = race ?? races.MissedNews() ?? (firstTime is null ? [] : [firstTime]);
-        return [reactions.WrongClock(), .. order, .. FailedCallsOf(reactions)];
-    }
-
-    private List<Finding?> LinksFromFaults()
-    {
-        var reactions = new Reactions(_run, causes: []);
-        Finding?[]? results = FindOverwrite();
-        results ??= [reactions.ChangedResponse(_struck), FindUndelivered()];
-        return [reactions.WrongClock(), .. results, .. FailedCallsOf(reactions)];
-    }
-
-    private IEnumerable<Finding> FailedCallsOf(Reactions reactions) =>
-        reactions.FailedCalls(_struck).Take(Math.Max(1, _faults.Count));
-
-    // This says how a node came by its last value. Nothing shows that the value is wrong, so it isn't red.
-    private Finding[]? FindOverwrite()
-    {
-        if (_run.Harm is not null)
+        var latestFirst = (run.Trace.StateLog?.WrongReadings ?? []).Where(IsInAStep).Reverse();
+        if (latestFirst.MaxBy(reading => Weigh(run.EventOf(reading.Step), causesOfDamage)) is not { } chosen)
             return null;
-        foreach (var write in _run.Trace.Nodes.SelectMany(LastWritesTo))
-        {
-            var race = new Races(_run, write.Arrival, _struck).Find();
-            if (race is [.., var rival] && _traffic.FlightOf(rival.Event)!.Name == write.Name)
-                return [.. race, new(write.Arrival, $"Then {_run.Handling(write)}.")];
-        }
+        var step = run.EventOf(chosen.Step);
+        var handled = step.Kind is TraceKind.Deliver ? run.Traffic.FlightOf(step) : null;
+        var occasion = handled is null ? "" : $"On {run.Traffic.Describe(handled)}, ";
+        var next = run.SentBy(step).FirstOrDefault();
+        var result = run.ChangeBy(step) ?? (next is null ? null : $"sends {Quote(next)}");
+        var text = $"{occasion}{Words.Name(step.Node)} reads its clock, which is {ClockError(chosen.Error)}";
+        return new(step, result is null ? $"{text}." : $"{text}, and {result}.", next);
 
-        return null;
+        bool IsInAStep(ClockReading reading) =>
+            reading.Step > 0 && reading.Step <= run.Events.Count && run.EventOf(reading.Step).Node == reading.Node;
     }
 
-    // A lost update may write the value that is there already, and so change nothing.
-    private IEnumerable<Flight> LastWritesTo(string node) => _traffic.HandledBy(node)
-        .GroupBy(flight => flight.Name)
-        .Where(kind => kind.Any(_run.MayWrite))
-        .Select(kind => kind.Last());
-
-    private bool IsRetriedElsewhere(Flight lost) => _traffic.Delivered.Any(flight =>
-        flight.Sent.At > lost.Sent.At && flight.Sender == lost.Sender && Quote(flight) == Quote(lost));
-
-    private Finding? FindUndelivered()
-    {
-        var arrived = _traffic.Delivered.Select(flight => flight.Content).ToHashSet();
-        var lost = _struck.FindLast(flight => !_traffic.IsResponse(flight) && !arrived.Contains(flight.Content));
-        if (lost is null || !_run.FailsAtEnd || IsRetriedElsewhere(lost))
-            return null;
-        var node = lost.Message.To;
-        var ending = _run.Holdings.At(node, _run.End) is { } held ? $", and ends with {Value(held.Text)}" : "";
-
-        // The end of a run isn't an event of its trace, so this makes one up to hold the sentence.
-        var end = new TraceEvent(long.MaxValue, _run.End, TraceKind.Note, node, Message: null, Detail: null, Cause: 0);
-        return new(end, $"{lost.Receiver} never gets {Quote(lost)} from {lost.Sender}{ending}.");
-    }
+    private (bool LedToDamage, bool ChangesState, bool SendsNews) Weigh(TraceEvent step, List<TraceEvent> causes) => (
+        causes.Exists(cause => cause.Id == step.Id),
+        run.ChangeBy(step) is not null,
+        run.SentBy(step).Any(flight => !run.Traffic.IsIdle(flight)));
 }

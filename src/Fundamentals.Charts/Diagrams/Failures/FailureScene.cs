@@ -20,6 +20,7 @@ internal sealed class FailureScene
     private readonly List<Finding> _findings;
     private readonly Relevance _relevance;
     private readonly HashSet<long> _decisive;
+    private readonly List<Remark> _timeouts;
     private readonly Scene _whole;
 
     public FailureScene(FailedRun run, List<Finding> findings)
@@ -33,6 +34,7 @@ internal sealed class FailureScene
         var part = run.Trace.Where(happened => happened.Id <= run.Events.Count);
         var options = new LifelineOptions { Involved = [.. involved], Routine = _ => false };
         var whole = Scene.Of(part, options, findings.Where(finding => finding.IsHarm));
+        _timeouts = whole.Remarks.FindAll(remark => remark.Why is null && IsTimeout(remark));
         var from = run.Events is [{ Kind: TraceKind.Fault }, ..] ? TimeSpan.Zero : whole.From;
         whole = KeepNearestNotes(whole.Spanning(from, run.End)) with
         {
@@ -42,7 +44,9 @@ internal sealed class FailureScene
 
         // Around a partition, the scene has already put each side's lines together.
         var keepsOrder = run.Trace.Homes.Count > 0 && whole.Faults.Any(span => Barriers.IsBetweenNodes(span.Fault));
-        _whole = keepsOrder ? whole : whole with { Lines = LineOrder.Untangle(whole.Lines, _relevance.Ranked) };
+        var partition = whole.Faults.Select(span => span.Fault).FirstOrDefault(fault => fault.Others.Count > 0);
+        var lines = keepsOrder ? whole.Lines : LineOrder.Untangle(whole.Lines, _relevance.Ranked, partition);
+        _whole = whole with { Lines = lines };
     }
 
     /// <summary>Builds the scene with as many labeled messages as there is room for.</summary>
@@ -65,7 +69,8 @@ internal sealed class FailureScene
     {
         var labeled = _relevance.Ranked.Take(messages).ToList();
         var hops = ChooseHops([.. labeled.Select(flight => flight.Sent.Id)]);
-        var scene = _whole with { Hops = hops, Remarks = [.. _whole.Remarks] };
+        var remarks = _whole.Remarks.Concat(TimeoutsOf(labeled)).OrderBy(remark => remark.EventId);
+        var scene = _whole with { Hops = hops, Remarks = [.. remarks] };
         List<Callout> callouts = [];
         foreach (var finding in _findings)
         {
@@ -79,6 +84,13 @@ internal sealed class FailureScene
 
         return (scene with { ShortBars = ShortBars.Of(scene) }, callouts);
     }
+
+    private bool IsTimeout(Remark remark) => _run.EventOf(remark.EventId).Kind is TraceKind.Timeout;
+
+    // Without its timeout, a retry would seem to come from nowhere. Each caller's first one shows that.
+    private IEnumerable<Remark> TimeoutsOf(List<Flight> labeled) => _timeouts
+        .Where(timeout => labeled.Contains(_run.Traffic.FlightOf(_run.EventOf(timeout.EventId))!))
+        .DistinctBy(timeout => timeout.Line);
 
     // An arrow's sentence goes near its head, so one about its sending, or a second one, gets a mark on the line.
     private static object? SubjectOf(Finding finding, Scene scene, List<Callout> earlier)

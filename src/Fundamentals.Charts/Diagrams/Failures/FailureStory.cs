@@ -4,7 +4,7 @@ using Fundamentals.Simulator;
 namespace Fundamentals.Charts.Diagrams;
 
 /// <summary>
-/// Draws a failed run that no author has seen: its faults, its harm, and the steps that connect them.
+/// Draws a failed run that no author has seen: its faults, its damage, and the messages around them.
 /// </summary>
 internal static class FailureStory
 {

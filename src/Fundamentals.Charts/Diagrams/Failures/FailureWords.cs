@@ -38,18 +38,6 @@ internal static class FailureWords
         return $"{Words.Name(step.Node)} {action}{change}";
     }
 
-    /// <summary>Says that a node handles a message, and how that changes the node or what it answers.</summary>
-    public static string Handling(this FailedRun run, Flight flight)
-    {
-        var isRepeat = run.Traffic.HandledBy(flight.Message.To)
-            .TakeWhile(other => other.ArrivesBefore(flight.Arrival))
-            .Any(other => other.Sender == flight.Sender && other.Content == flight.Content);
-        var message = isRepeat ? $"another {Quote(flight)} from {flight.Sender}" : Owned(flight);
-        var change = run.ChangeBy(flight.Arrival) is { } words ? $", and {words}" : "";
-        var answer = run.Traffic.AnswerTo(flight) is { } read ? $", and answers {Quote(read)}" : "";
-        return $"{flight.Receiver} handles {message}{change}{answer}";
-    }
-
     /// <summary>
     /// Names a message in a sentence. Many responses read "OK", so a response is named by its request.
     /// </summary>
@@ -78,6 +66,13 @@ internal static class FailureWords
         (var before, { Text: null }) => $"removes “{before.Label}”",
         var (before, after) => $"replaces “{before.Label}” with “{after.Label}”",
     };
+
+    private static string Handling(this FailedRun run, Flight flight)
+    {
+        var change = run.ChangeBy(flight.Arrival) is { } words ? $", and {words}" : "";
+        var answer = run.Traffic.AnswerTo(flight) is { } read ? $", and answers {Quote(read)}" : "";
+        return $"{flight.Receiver} handles {Owned(flight)}{change}{answer}";
+    }
 
     private static string Body(Flight flight) => Words.Text(flight.Message.Body switch
     {

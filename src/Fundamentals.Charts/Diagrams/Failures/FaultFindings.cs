@@ -6,7 +6,7 @@ using static Fundamentals.Charts.Diagrams.FailureWords;
 
 namespace Fundamentals.Charts.Diagrams;
 
-/// <summary>Says what each fault of a failed run struck, and which work a crash canceled.</summary>
+/// <summary>Says what each fault of a failed run struck.</summary>
 internal sealed class FaultFindings(FailedRun run)
 {
     private readonly Traffic _traffic = run.Traffic;
@@ -18,7 +18,8 @@ internal sealed class FaultFindings(FailedRun run)
         // A crash before sending is told where the crash begins, because its message has no arrow.
         var aimed = run.Trace.Strikes
             .Where(strike => strike.Fault.Kind is not FaultKind.Crash && _traffic.FlightOf(strike.Sent) is not null)
-            .Select(strike => ExplainStrike(strike.Sent, strike.Fault));
+            .GroupBy(strike => strike.Sent.Id, strike => strike.Fault)
+            .Select(strikes => ExplainStrikes(run.EventOf(strikes.Key), [.. strikes]));
 
         // In a staged run, a rule or a lossy link can strike messages too.
         var staged =
@@ -30,18 +31,28 @@ internal sealed class FaultFindings(FailedRun run)
         return [.. lasting.Concat(aimed).Concat(staged).OrderBy(finding => finding.Event.Id)];
     }
 
-    private Finding ExplainStrike(TraceEvent sent, Fault fault)
+    // One message can be both late and repeated.
+    private Finding ExplainStrikes(TraceEvent sent, List<Fault> faults)
     {
-        var flight = _traffic.All.Last(each => each.Message.Id == sent.Message!.Id);
-        var fate = fault.Kind switch
-        {
-            FaultKind.Delay => $"is delayed by {Code.Words(fault.Delay)}",
-            FaultKind.Duplicate => "is duplicated",
-            FaultKind.Error => FateOfError(_traffic.FlightOf(sent)!),
-            _ => "is lost",
-        };
-        return new(sent, $"Fault: {_traffic.Describe(flight)} {fate}.", flight);
+        var original = _traffic.FlightOf(sent)!;
+        var copies = _traffic.All.FindAll(flight => flight.Message.Id == original.Message.Id);
+        var fates = faults.OrderBy(fault => fault.Kind is FaultKind.Duplicate).Select(fault => FateOf(original, fault));
+        var ending = IsNeverReceived(original) ? $", and {original.Receiver} never gets it" : "";
+        return new(sent, $"Fault: {_traffic.Describe(original)} {string.Join(", and ", fates)}{ending}.", copies);
     }
+
+    private string FateOf(Flight flight, Fault fault) => fault.Kind switch
+    {
+        FaultKind.Delay => $"is delayed by {Code.Words(fault.Delay)}",
+        FaultKind.Duplicate => "is duplicated",
+        FaultKind.Error => FateOfError(flight),
+        _ => "is lost",
+    };
+
+    // A run that stops at its harm may not have had time for a retry.
+    private bool IsNeverReceived(Flight flight) =>
+        run.FailsAtEnd && flight.Dropped?.Reason is DropReason.Rule or DropReason.Lost && !_traffic.IsResponse(flight)
+        && !_traffic.Delivered.Exists(other => other.Content == flight.Content);
 
     // Another fault can drop or hold the message before the error strikes it.
     private string FateOfError(Flight flight) =>
@@ -78,49 +89,7 @@ internal sealed class FaultFindings(FailedRun run)
             flight.Dropped?.Reason is DropReason.Down && flight.Message.To == crash.Node
                 && flight.Arrival.Id > crash.Id);
         var moment = unsent is null ? "" : $", just before it sends {_traffic.Describe(unsent)} to {unsent.Receiver}";
-        var call = _traffic.All.Where(flight => IsPendingCall(flight, crash)).MinBy(flight => flight.Arrived);
-        var work = call is null ? CanceledTimer(crash, unsent) : $"abandons its call {Quote(call)}";
-        var losses = string.Join(", and ", new[] { work, WipedMemory(crash) }.OfType<string>());
-        var effect = losses is "" ? "" : $" That {losses}.";
         var length = Incident.LengthOf(crash, run.Trace);
-        return new(crash, $"Fault: {Words.Name(crash.Node)} crashes{length}{moment}.{effect}", unsent, call, refused);
-    }
-
-    private bool IsPendingCall(Flight flight, TraceEvent crash)
-    {
-        var isCall = flight.Message.Request > 0 && !flight.IsUnsent && !flight.IsCopy && !_traffic.IsResponse(flight);
-        if (!isCall || flight.Message.From != crash.Node || flight.Sent.Id > crash.Id)
-            return false;
-        var since = run.Events.Take((int)flight.Sent.Id..((int)crash.Id - 1));
-        return run.Trace.IsService(crash.Node)
-            && !since.Any(happened => happened.Node == crash.Node && Ends(happened));
-
-        bool Ends(TraceEvent happened) => happened.Kind is TraceKind.Deliver or TraceKind.Timeout
-            ? happened.Message!.Request == flight.Message.Request
-            : happened.Detail is FaultChange { Fault.Kind: FaultKind.Crash };
-    }
-
-    // A timer that fires again after the restart, such as a periodic job's, was no loss.
-    private string? CanceledTimer(TraceEvent crash, Flight? unsent)
-    {
-        var canceled = run.Trace.StateLog?.TimersCanceled(crash.Node, crash.At) ?? [];
-        var wasWaiting = unsent is null && canceled.Exists(timer => timer is not Job);
-        if (run.Trace.IsService(crash.Node))
-            return wasWaiting ? "cancels work that was waiting" : null;
-        var firedLater = run.Events.Skip((int)crash.Id)
-            .Where(happened => happened.Kind is TraceKind.Timer && happened.Node == crash.Node)
-            .Select(timer => $"{timer.Detail}").ToHashSet();
-        var lost = canceled.Find(timer => !firedLater.Contains($"{timer}"));
-        return lost is null ? null : $"cancels its timer for “{Words.Text(BodyText.Short(lost))}”";
-    }
-
-    private string? WipedMemory(TraceEvent crash)
-    {
-        if (Incident.KeepsMemory(crash, run.Trace) is not false)
-            return null;
-        var held = run.Trace.States.LastOrDefault(change => change.Node == crash.Node && change.At <= crash.At);
-        var restarted = run.Trace.States.FirstOrDefault(change => change.Node == crash.Node && change.At > crash.At);
-        var isLost = held is not null && restarted is { Cause: 0 };
-        return isLost && Words.State(held!.State) is { } text ? $"wipes “{text}” from its memory" : null;
+        return new(crash, $"Fault: {Words.Name(crash.Node)} crashes{length}{moment}.", unsent, refused);
     }
 }

@@ -1,3 +1,4 @@
+using Fundamentals.Faults;
 using Fundamentals.Tracing;
 
 namespace Fundamentals.Charts.Diagrams;
@@ -6,17 +7,21 @@ namespace Fundamentals.Charts.Diagrams;
 internal static class LineOrder
 {
     /// <summary>Moves one line at a time, for as long as that shortens the arrows.</summary>
-    public static List<string> Untangle(List<string> lines, List<Flight> flights)
+    /// <remarks>Each side of a partition stays together whatever that costs, so that one barrier shows it.</remarks>
+    public static List<string> Untangle(List<string> lines, List<Flight> flights, Fault? partition)
     {
         var drawn = flights.FindAll(flight =>
             lines.Contains(flight.Message.From) && lines.Contains(flight.Message.To));
         while (true)
         {
-            var best = Moves(lines).Prepend(lines).MinBy(order => LengthOf(drawn, order))!;
+            var best = Moves(lines).Prepend(lines).MinBy(order => (CountBarriers(order), LengthOf(drawn, order)))!;
             if (best == lines)
                 return lines;
             lines = best;
         }
+
+        int CountBarriers(List<string> order) =>
+            partition is null ? 0 : Barriers.RowsBelow(partition, order, nodes: []).Count();
     }
 
     private static int LengthOf(List<Flight> flights, List<string> order) =>

@@ -10,6 +10,7 @@ namespace Fundamentals.Charts.Diagrams;
 internal sealed class Relevance
 {
     private const int MaxLabeled = 22;
+    private const int WritesPerNode = 2;
 
     // In a run with no more news than this, nothing is in the way, so all of it is drawn.
     private const int SmallRun = 10;
@@ -27,7 +28,9 @@ internal sealed class Relevance
         var causes = NearestCauses(steps.OrderByDescending(step => step.Id));
         var start = steps.Concat(causes.Select(flight => flight.Sent)).Select(step => step.Id).DefaultIfEmpty().Min();
         Decisive = Drawable(mentioned);
-        var supporting = WithPartners([.. mentioned, .. causes, .. FirstLosses(), .. OtherNews(start)]);
+        var retries = mentioned.Select(NextAttempt).OfType<Flight>();
+        var supporting = WithPartners(
+            [.. mentioned, .. retries, .. LastWrites(), .. causes, .. FirstLosses(), .. OtherNews(start)]);
         Ranked = [.. Drawable(mentioned.Concat(supporting)).Take(MaxLabeled)];
     }
 
@@ -46,6 +49,19 @@ internal sealed class Relevance
             .OrderBy(cause => cause.Index).Select(cause => cause.Item),
     ];
 
+    private Flight? NextAttempt(Flight flight)
+    {
+        var request = _traffic.RequestOf(flight) ?? flight;
+        return _traffic.All.Find(other => other.Sent.Id > request.Sent.Id && other.Content == request.Content);
+    }
+
+    // These show how each node came by the value that it ends with, and what that replaced.
+    private IEnumerable<Flight> LastWrites() => _traffic.Delivered.Where(_traffic.ChangesReceiver).Reverse()
+        .GroupBy(flight => flight.Message.To)
+        .SelectMany(writes => writes.Take(WritesPerNode).Index())
+        .OrderBy(write => write.Index)
+        .Select(write => write.Item);
+
     // Even a heartbeat is news when it stops arriving.
     private IEnumerable<Flight> FirstLosses() => _traffic.All
         .Where(flight => flight.Dropped?.Reason is DropReason.Cut or DropReason.Down)
@@ -55,11 +71,10 @@ internal sealed class Relevance
     {
         var news = _traffic.All.FindAll(flight => !_traffic.IsIdle(flight) && flight.End?.Id <= _run.Events.Count);
         var setupEnd = news.Count <= SmallRun ? 0 : start;
-        var lastWrites = news.Where(_traffic.ChangesReceiver).Reverse().DistinctBy(flight => flight.Message.To);
         var others = news.Where(flight => flight.Sent.Id >= setupEnd && !_traffic.IsResponse(flight))
             .GroupBy(flight => $"{flight.Message.From}\n{flight.Message.To}\n{flight.Name}")
             .Where(kind => kind.Count() <= SmallRun).SelectMany(kind => kind);
-        return lastWrites.Concat(others.OrderByDescending(_traffic.ChangesReceiver));
+        return others.OrderByDescending(_traffic.ChangesReceiver);
     }
 
     // A request without its response would look unanswered.

@@ -18,7 +18,7 @@ public static class Lifelines
     private static readonly LifelineOptions Defaults = new();
 
     /// <summary>Draws a scenario, with its <see cref="Simulation.Outcome"/> as the title, or else its faults.</summary>
-    /// <remarks>A run that breaks a rule, and that no story matches, is explained like a search's failure.</remarks>
+    /// <remarks>A run that breaks a rule, and that no story matches, is drawn like a search's failure.</remarks>
     /// <param name="simulation">The simulation, after it has run.</param>
     /// <param name="options">The stories to tell, what to mark, and how to space time.</param>
     /// <exception cref="ArgumentException">The trace is off, or an option is invalid.</exception>

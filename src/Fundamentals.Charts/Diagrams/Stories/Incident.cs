@@ -145,7 +145,7 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
 
     /// <summary>Says what a fault did to a message, or returns null if none struck it.</summary>
     public static string? FateOf(Flight flight, Trace whole) =>
-        (flight, whole.Strikes.Find(strike => strike.Sent.Id == flight.Sent.Id).Fault) switch
+        (flight, whole.Strikes.Find(strike => IsOn(flight, strike.Sent, strike.Fault)).Fault) switch
         {
             (_, { Kind: FaultKind.Crash }) => NeverSent,
             (_, { Kind: FaultKind.Delay } delay) => $"arrives {Code.Words(delay.Delay)} late",
@@ -157,6 +157,10 @@ internal sealed record Incident(TraceEvent Event, string Text, Flight? Flight = 
             ({ IsDamaged: true }, _) => "is altered on its way",
             _ => IsLoss(flight.End) ? "is lost" : null,
         };
+
+    // A duplicate is a flight of its own, so it isn't the fate of an original that may also be late.
+    private static bool IsOn(Flight flight, TraceEvent struck, Fault fault) =>
+        struck.Id == flight.Sent.Id && fault.Kind is not FaultKind.Duplicate;
 
     private static bool IsLoss(TraceEvent? happened) =>
         happened?.Detail is Dropped { Reason: DropReason.Lost or DropReason.Rule or DropReason.QueueFull };

@@ -11,13 +11,21 @@ internal static class Silence
     private const int MaxTold = 3;
 
     /// <summary>Gives the last timeout of each client that is left without an answer, or else its last request.</summary>
+    /// <remarks>
+    /// If Ann's call times out and her retry is answered, she isn't listed. If she calls three replicas and goes on
+    /// after two responses, the third call's timeout doesn't count, because none of her code reacts to it.
+    /// </remarks>
     public static List<TraceEvent> Unanswered(Trace whole)
     {
-        var lastEvents = CallsOf(whole).Select(calls => calls.LastOrDefault(EndsAWait, calls.Last()));
-        return [.. lastEvents.Where(last => last.Kind is not TraceKind.Deliver)];
+        var lastOutcomes = CallsOf(whole).Select(calls => calls.LastOrDefault(IsOutcome, defaultValue: calls.Last()));
+        return [.. lastOutcomes.Where(outcome => !IsResponse(outcome))];
 
-        bool EndsAWait(TraceEvent happened) => happened.Kind is TraceKind.Deliver
-            || (happened.Kind is TraceKind.Timeout && whole.After(happened).Cause == happened.Id);
+        bool IsOutcome(TraceEvent happened) => IsResponse(happened) || IsAwaitedTimeout(happened);
+
+        bool IsAwaitedTimeout(TraceEvent happened) =>
+            happened.Kind is TraceKind.Timeout && whole.After(happened).Cause == happened.Id;
+
+        static bool IsResponse(TraceEvent happened) => happened.Kind is TraceKind.Deliver;
     }
 
     /// <summary>Lists the clients that have made a call, and whose script is still running.</summary>
@@ -45,6 +53,7 @@ internal static class Silence
         var outage = FaultSpan.Of(whole.Events, request.Sent.At, end).Select(span => span.Fault)
             .Where(fault => fault.Kind is FaultKind.Crash or FaultKind.Pause)
             .FirstOrDefault(fault => fault.Nodes[0] == request.Message.To);
+        var hasResponded = response?.Sent.At <= end;
         return (request.Dropped?.Reason, response?.Dropped?.Reason) switch
         {
             (DropReason.Down, _) => $"the call goes to {server}, which is down",
@@ -54,7 +63,7 @@ internal static class Silence
             (not null, _) => $"the call to {server} is lost",
             (_, DropReason.Cut) => $"a partition blocks {server}'s response",
             (_, not (null or DropReason.Late)) => $"{server}'s response is lost",
-            _ when outage is not null && !(response?.Sent.At <= end) => outage.Kind is FaultKind.Pause
+            _ when outage is not null && !hasResponded => outage.Kind is FaultKind.Pause
                 ? $"{server} is paused during the call" : $"{server} crashes before it responds",
             (_, DropReason.Late) => $"{server}'s response comes too late, at {Words.Time(response!.End!.Value.At)}",
             _ when response is not null => $"{server}'s response is still on its way",

@@ -52,6 +52,7 @@ internal sealed class CapturedVariables(LineBudget budget)
         private readonly object _closure;
         private readonly FieldInfo _field;
         private List<string>? _items;
+        private bool _isLarge;
 
         public Variable(object closure, FieldInfo field)
         {
@@ -70,10 +71,15 @@ internal sealed class CapturedVariables(LineBudget budget)
         {
             var oldText = Text;
             var oldItems = _items;
+            var wasLarge = _isLarge;
             Read();
             var change = oldItems is not null && _items is not null ? Compare(oldItems, _items) : null;
             change ??= Text == oldText ? null : $"= {Text}";
-            return change is null ? null : new(FactKind.Change, ValueText.Shorten($"{Name} {change}"), Name);
+            if (change is null)
+                return null;
+            var hasShrunk = _items?.Count < (wasLarge ? MaxItems + 1 : oldItems?.Count);
+            var isRemoval = hasShrunk || _field.GetValue(_closure) is null;
+            return new(FactKind.Change, ValueText.Shorten($"{Name} {change}"), Name) { IsRemoval = isRemoval };
         }
 
         private static string? Compare(List<string> before, List<string> after)
@@ -104,10 +110,10 @@ internal sealed class CapturedVariables(LineBudget budget)
         {
             var value = _field.GetValue(_closure);
             var items = ValueText.IsCollection(value) ? ValueText.ItemsOf(value!, MaxItems + 1) : null;
-            var isLarge = items?.Count > MaxItems;
+            _isLarge = items?.Count > MaxItems;
             var texts = items?.Select((item, index) => (value is Array ? $"{index}: " : "") + ValueText.Of(item));
-            _items = isLarge ? null : texts?.ToList();
-            Text = isLarge ? $"more than {MaxItems} items" : ValueText.Of(value);
+            _items = _isLarge ? null : texts?.ToList();
+            Text = _isLarge ? $"more than {MaxItems} items" : ValueText.Of(value);
         }
     }
 }

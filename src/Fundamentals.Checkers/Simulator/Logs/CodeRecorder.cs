@@ -5,6 +5,8 @@ namespace Fundamentals.Simulator;
 /// <summary>Writes the rows for statements, with their branches and values, and knows which code is running.</summary>
 internal sealed class CodeRecorder(Simulation sim, LogRows rows, LineBudget budget)
 {
+    public const string IsFalse = "condition is false";
+
     // It follows the code across awaits, and returns to the caller's row when an async helper first waits.
     private readonly AsyncLocal<LogRow?> _current = new();
     private readonly CapturedVariables _variables = new(budget);

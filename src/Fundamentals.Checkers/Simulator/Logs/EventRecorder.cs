@@ -81,6 +81,14 @@ internal sealed class EventRecorder : IRunObserver
         _code.Current.Events.Add(Trace.Current);
     }
 
+    public void OnRestarting(string node)
+    {
+        if (IsOff)
+            return;
+        CatchUp();
+        _code.Current = Rows.Add(new Flow(node, "startup") { IsStartup = true });
+    }
+
     public void OnCalling(Delegate code)
     {
         if (!IsOff)
@@ -163,7 +171,12 @@ internal sealed class EventRecorder : IRunObserver
         (FaultKind.Error, false) => "a fault stops refusing the calls to it",
         (FaultKind.Skew, true) =>
             $"its clock jumps {Code.Words(fault.Offset.Duration())} {(fault.Offset > TimeSpan.Zero ? "ahead" : "back")}",
-        _ => $"{fault} {(begins ? "begins" : "ends")}",
+        (_, true) => FaultWords.Of(fault),
+        (FaultKind.Partition or FaultKind.PartitionOneWay, false) => "the partition heals",
+        (FaultKind.Hold, false) => "the held messages go on",
+        (FaultKind.Skew or FaultKind.Drift, false) => "its clock's fault ends",
+        (FaultKind.Slow, false) => "its messages are fast again",
+        _ => "its messages are no longer duplicated",
     };
 
     // These have no hook of their own, so they're collected before the next fact is written.

@@ -39,13 +39,18 @@ internal sealed class LogFocus
         var faults = Find(row => row.IsFault).Take(MaxFaults).ToList();
         var lastDamage = damage.DefaultIfEmpty().Max();
         var changes = Find(row => row.ChangesShow).Where(row => row < lastDamage).TakeLast(MaxLastChanges);
-        var nearest = OrderByDistance(damage, context: [.. faults, .. changes]);
+        List<int> context = [.. faults, .. changes];
+        var essential = new EssentialRows(rows).Find(damage, OrderByDistance(damage, context));
+        var nearest = OrderByDistance(damage, [.. context, .. essential]);
         var outputs = nearest.Where(row => rows[row].Has(FactKind.Output)).Take(MaxOutputs);
         var exception = Find(row => row.Has(FactKind.Exception)).Take(1);
-        List<int> landmarks = [.. damage, .. faults, .. exception, .. outputs];
-        All = [.. landmarks.Union(nearest)];
-        Relevant = [.. landmarks.Union(nearest.Except(FindInsidesOfHelpers()))];
+        Landmarks = [.. damage.Union(faults).Union(essential).Union(exception).Union(outputs)];
+        All = [.. Landmarks.Union(nearest)];
+        Relevant = [.. Landmarks.Union(nearest.Except(FindInsidesOfHelpers()))];
     }
+
+    /// <summary>Gets the indexes of the rows that are never folded.</summary>
+    public List<int> Landmarks { get; }
 
     /// <summary>Gets the indexes of all rows, the most relevant first.</summary>
     public List<int> All { get; }

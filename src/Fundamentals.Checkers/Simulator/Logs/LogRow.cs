@@ -25,6 +25,9 @@ internal sealed class Flow
     /// <summary>Gets whether it belongs to a job or timer, instead of a user's script.</summary>
     public bool IsJob => Series is not Flow;
 
+    /// <summary>Gets whether it's what a node runs as it restarts.</summary>
+    public bool IsStartup { get; init; }
+
     /// <summary>Gets or sets its latest row that has code.</summary>
     public LogRow? LastLine { get; set; }
 }
@@ -65,6 +68,9 @@ internal sealed record LogRow(int Number, TimeSpan At, long Step, Flow Flow)
     /// <summary>Gets the numbers of the rows that sent its message, or ran on its node during its await.</summary>
     public List<int> Related { get; } = [];
 
+    /// <summary>Gets or sets the number of the row that sent the message which it receives, or 0.</summary>
+    public int SentBy { get; set; }
+
     /// <summary>Gets or sets how many rows before it weren't kept.</summary>
     public int DroppedBefore { get; set; }
 
@@ -88,7 +94,11 @@ internal static class SourceLines
 }
 
 /// <summary>One thing that a row did.</summary>
-internal sealed record LogFact(FactKind Kind, string Text, string? Variable = null);
+internal sealed record LogFact(FactKind Kind, string Text, string? Variable = null)
+{
+    /// <summary>Gets whether it's a change that takes items out of a collection, or sets a variable to null.</summary>
+    public bool IsRemoval { get; init; }
+}
 
 internal enum FactKind
 {

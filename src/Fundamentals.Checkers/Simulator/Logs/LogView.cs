@@ -25,9 +25,11 @@ internal sealed class LogView
         if (endsAtHarm && marks.Count == 0 && rows.Count > 0)
             InsertAfter(rows.Count - 1, rows).Add(FactKind.Harm, "Now the rule is broken.");
         _rows = Repeats.Collapse(rows);
+        if (_rows.Count > MaxOpenRows)
+            _rows = Repeats.DropEchoes(_rows, new LogFocus(_rows));
         _hasSeveralCells = _rows.Select(row => row.Line?.File).OfType<string>().Distinct().Skip(1).Any();
         var focus = new LogFocus(_rows);
-        var open = ChooseOpen(focus.Relevant);
+        var open = ChooseOpen(focus);
         var kept = open.Union(focus.All).Take(MaxRows).ToHashSet();
         Open = Select(open, ..);
         Whole = Select(kept, ..);
@@ -67,7 +69,11 @@ internal sealed class LogView
     }
 
     private static bool IsWorthShowing(LogRow row) =>
-        row.Facts.Count > 0 || row.DroppedBefore > 0 || (row.HasCode && !row.IsContinued);
+        row.Facts.Count > 0 || row.DroppedBefore > 0 || (row.HasCode && !row.IsContinued && !IsRegistration(row));
+
+    // Most of a startup only adds the same handlers and jobs again.
+    private static bool IsRegistration(LogRow row) =>
+        row.Flow.IsStartup && row.Line.Words() is [_, "Map" or "Every" or "OnStart" or "Show", ..];
 
     // "dirty = true;" needs no value beside it.
     private static List<LogFact> FactsOf(LogRow row)
@@ -96,13 +102,16 @@ internal sealed class LogView
         };
     }
 
-    private HashSet<int> ChooseOpen(List<int> relevant)
+    private HashSet<int> ChooseOpen(LogFocus focus)
     {
         if (_rows.Count <= MaxOpenRows)
             return [.. Enumerable.Range(0, _rows.Count)];
         HashSet<int> open = [];
-        foreach (var row in relevant.TakeWhile(_ => open.Count < MaxOpenRows))
+        foreach (var (rank, row) in focus.Relevant.Index())
         {
+            var limit = rank < focus.Landmarks.Count ? MaxRows - (2 * MinGap) : MaxOpenRows;
+            if (open.Count >= limit)
+                break;
             var before = open.Where(other => other < row).DefaultIfEmpty(-1).Max();
             var after = open.Where(other => other > row).DefaultIfEmpty(_rows.Count).Min();
             var first = row - before <= MinGap ? before + 1 : row;

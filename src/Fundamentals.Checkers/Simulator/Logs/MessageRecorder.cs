@@ -6,6 +6,7 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
     private readonly Dictionary<long, (int Row, Flow Flow)> _senders = [];
     private readonly Dictionary<long, Message> _requests = [];
     private readonly Dictionary<string, int> _handled = [];
+    private readonly Dictionary<long, LogRow> _injections = []; // By request ID.
     private readonly HashSet<Fault> _shownErrors = [];
     private int _strikes;
     private (LogRow Row, CallWait Call)? _unanswered;
@@ -64,6 +65,10 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
             row.Add(FactKind.Fault, $"the call to {callee} {DescribeError(fault, call)}");
             DescribeJourney(row, end);
 
+            // The caller's row now says what the fault did, so the callee's would only repeat that.
+            if (_injections.Remove(call.Request.Request, out var injection))
+                injection.Facts.RemoveAll(fact => fact.Kind is FactKind.Fault);
+
             // Only a period's first error stands out, so that its retries can collapse.
             row.IsFault |= _shownErrors.Add(fault);
             return;
@@ -112,6 +117,8 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
         var row = rows.Add(new Flow(message.To, label: "", cause: SenderOf(message)));
         row.Add(FactKind.Fault, $"{ValueText.Of(message.Body)} from {message.From} {fate}");
         row.Related.Add(_senders.GetValueOrDefault(message.Id).Row);
+        if (dropped.Reason is DropReason.Refused or DropReason.ReplacedByError)
+            _injections[message.Request] = row;
         return row;
     }
 
@@ -157,18 +164,23 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
     private void DescribeJourney(LogRow row, TraceEvent arrival)
     {
         var message = arrival.Message!;
-        row.Related.Add(_senders.GetValueOrDefault(message.Id).Row);
-        var fault = trace.Strikes.Find(strike => strike.Sent.Message?.Id == message.Id).Fault;
+        row.SentBy = _senders.GetValueOrDefault(message.Id).Row;
+        row.Related.Add(row.SentBy);
+
+        // One message can be both late and repeated.
+        var faults = trace.Strikes.Where(strike => strike.Sent.Message?.Id == message.Id)
+            .Select(strike => strike.Fault).ToList();
+        var delay = faults.Find(fault => fault.Kind is FaultKind.Delay)?.Delay;
         var departure = trace.Events[(int)arrival.Cause - 1].Kind;
         var trouble = departure switch
         {
             TraceKind.Duplicate => "a duplicate from the network",
             TraceKind.Corrupt => "changed by the network",
-            _ => fault is { Kind: FaultKind.Delay } ? $"{Code.Words(fault.Delay)} late" : null,
+            _ => delay is null ? null : $"{Code.Words(delay.Value)} late",
         };
         if (trouble is null)
             return;
         row.Add(FactKind.Fault, trouble);
-        row.IsFault = fault is not null;
+        row.IsFault = faults.Count > 0;
     }
 }

@@ -16,6 +16,34 @@ internal static class Repeats
         return [.. kept.OrderBy(row => row.Number)];
     }
 
+    /// <summary>
+    /// Drops the further copies of rows that only say again that a condition is false or that a message is lost, and
+    /// counts them at the copy that is nearest to the damage.
+    /// </summary>
+    public static List<LogRow> DropEchoes(List<LogRow> rows, LogFocus focus)
+    {
+        var landmarks = focus.Landmarks.Select(index => rows[index]).ToList();
+        var echoes = focus.All.Select(index => rows[index])
+            .Where(row => IsFalseCondition(row) || IsPlainLoss(row))
+            .Where(row => !landmarks.Exists(landmark => landmark.Step == row.Step && landmark.Flow == row.Flow))
+            .GroupBy(row => $"{row.Line} {row.Line?.Code} {row.Facts[0].Text}")
+            .Where(same => same.Count() >= MinTurns);
+        var dropped = new HashSet<LogRow>(ReferenceEqualityComparer.Instance);
+        foreach (var same in echoes)
+        {
+            same.First().Add(FactKind.Remark, $"{same.Count() - 1} more like this are left out");
+            dropped.UnionWith(same.Skip(1));
+        }
+
+        return rows.FindAll(row => !dropped.Contains(row));
+    }
+
+    private static bool IsFalseCondition(LogRow row) =>
+        row is { DroppedBefore: 0, Facts: [{ Kind: FactKind.Branch, Text: CodeRecorder.IsFalse }] };
+
+    private static bool IsPlainLoss(LogRow row) =>
+        row is { DroppedBefore: 0, HasCode: false, IsFault: false, Related: [_], Facts: [{ Kind: FactKind.Fault }] };
+
     private static List<LogRow> CollapseRuns(List<Run> runs)
     {
         List<LogRow> kept = [];

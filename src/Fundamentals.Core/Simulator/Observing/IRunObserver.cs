@@ -11,6 +11,9 @@ internal interface IRunObserver
     /// <summary>A user's script begins or, with a job, one run of that job.</summary>
     void OnStarted(string name, Job? job);
 
+    /// <summary>A node that has crashed is about to run its startup again.</summary>
+    void OnRestarting(string node);
+
     /// <summary>A function of the model is about to be called, such as a handler.</summary>
     void OnCalling(Delegate code);
 

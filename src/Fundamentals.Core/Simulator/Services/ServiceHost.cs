@@ -167,6 +167,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
     {
         _jobCount = 0;
         IsInStartup = true;
+        simulation.Trace.Observer?.OnCalling(startup);
         startup(App!);
         IsInStartup = false;
     }

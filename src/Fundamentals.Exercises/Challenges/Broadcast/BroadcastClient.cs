@@ -21,6 +21,7 @@ internal sealed class BroadcastClient : IStateMachine
     private readonly long[] _lastReturnedBy = new long[BroadcastOperation.ValueLimit];
     private INode _node = null!;
     private TimeSpan _finalReadsAt;
+    private bool _mayLoseValues;
 
     /// <summary>Adds the client to a run. It needs each reply within the timeout.</summary>
     public BroadcastClient(TestRun run, TimeSpan timeout)
@@ -38,6 +39,7 @@ internal sealed class BroadcastClient : IStateMachine
     {
         var simulation = _run.Simulation;
         var isLossy = simulation.Network.Options.Loss > 0;
+        _mayLoseValues = isLossy || _run.CanDropMessages;
         var healedAt = new[] { operations[^1].At + (isLossy ? 2 : 0).Seconds, _run.Attempt.Schedule.End }.Max();
         _finalReadsAt = healedAt + quietPeriod;
         var finalReads = _run.Nodes.Select(node => new BroadcastOperation(_finalReadsAt, node));
@@ -149,10 +151,15 @@ internal sealed class BroadcastClient : IStateMachine
         var summary = $"{read.Node} is missing {broadcast.Value}";
         var evidence = $"{summary} in the final read at {TestRun.Format(read.At)}, "
             + $"although {broadcast.Node} acknowledged it at {TestRun.Format(broadcast.RepliedAt)}";
-        const string Advice = "The events follow the missing value. If it was never sent to that node, check whom "
-            + "each node forwards to, and that an acknowledgment clears only the values that it's for. If it was "
-            + "dropped, resend it until it's known to have arrived, and keep the wait between attempts under 10 s.";
-        _run.Fail(new Violation(EventualDelivery, evidence, Advice)
+        var advice = "The events follow the missing value. If it was never sent to that node, check whom "
+            + "each node forwards to, and that an acknowledgment clears only the values that it's for.";
+        if (_mayLoseValues)
+        {
+            advice += " If it was dropped, resend it until it's known to have arrived, and keep the wait between "
+                + "attempts under 10 s.";
+        }
+
+        _run.Fail(new Violation(EventualDelivery, evidence, advice)
         {
             Title = $"Eventual delivery: {summary}",
             Narrow = BroadcastSpread.Follow(broadcast, read),

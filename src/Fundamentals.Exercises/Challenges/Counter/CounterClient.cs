@@ -30,11 +30,13 @@ internal sealed class CounterClient(TestRun run, Client ann)
         .Select(fault => fault.At + fault.For!.Value + fault.Fault.Delay).DefaultIfEmpty().Max();
 
     private double _peerLoss;
+    private bool _mayLoseUpdates;
 
     /// <summary>Runs the workload, during which messages between nodes are lost with the given probability.</summary>
     public async Task Run(IEnumerable<PlannedAdd> workload, double peerLoss)
     {
         _peerLoss = peerLoss;
+        _mayLoseUpdates = peerLoss > 0 || run.CanDropMessages;
         using var rule = run.Simulation.Network.Install(Decide);
         var adds = Task.WhenAll(workload.Select(AddThenRead));
         await KeepReading(() => !adds.IsCompleted || run.Now < _faultsEnd);
@@ -113,7 +115,7 @@ internal sealed class CounterClient(TestRun run, Client ann)
             { Add: null } => CounterViolations.Unexplained(read, _history.DescribeValid(required), isFinal),
             { Count: > 1 } => CounterViolations.Repeated(read, miscount.Add, miscount.Count),
             _ when miscount.Add.Node == node => CounterViolations.Forgotten(read, miscount.Add),
-            _ => CounterViolations.NotReplicated(read, miscount.Add, run.Nodes, _faultsEnd),
+            _ => CounterViolations.NotReplicated(read, miscount.Add, run.Nodes, _faultsEnd, _mayLoseUpdates),
         });
         return null;
     }

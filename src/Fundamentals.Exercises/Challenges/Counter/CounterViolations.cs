@@ -73,12 +73,14 @@ internal static class CounterViolations
 
     // The final read comes seconds later, so the report shows the time when the add should have spread.
     public static Violation NotReplicated(
-        CompletedRead read, SentAdd add, IEnumerable<string> nodes, TimeSpan faultsEnd) => new(
+        CompletedRead read, SentAdd add, IEnumerable<string> nodes, TimeSpan faultsEnd, bool mayBeLost) => new(
         Convergence,
         $"in the end {read}, which lacks {add}",
-        "That add never reached the node, or the node dropped it again. Resend an update until it arrives, with a "
-        + "capped delay and even after a restart of either node. Merging must always keep the newer state, and a "
-        + "clock can't tell you which one that is.")
+        "That add never reached the node, or the node dropped it again. "
+        + (mayBeLost
+            ? "Resend an update until it arrives, with a capped delay and even after a restart of either node. "
+            : "This run lost no update, but messages can overtake each other. ")
+        + "Merging must always keep the newer state, and a clock can't tell you which one that is.")
     {
         Involved = [Ann, add.Node, read.Node, .. nodes],
 

@@ -95,6 +95,14 @@ internal sealed class Stage<TFactory>(string id, string title, string nudge, str
     private CheckResult Report(Scenario scenario, Counterexample counterexample)
     {
         var (run, violation, _) = counterexample;
+
+        // The tester's advice is about the protocol, and can't help while half of a handler never runs.
+        if (run.HasAsyncHandler)
+        {
+            return new CheckResult(Id, Title, CheckStatus.Wrong, "Remove async from Receive, because a challenge's "
+                + "node can't await: to do something later, call After(time, \"what\", () => …).");
+        }
+
         var trace = run is { IsStuck: false, Simulation.Trace: { IsOn: true } recorded } ? recorded : null;
         if (trace is not null && violation.Narrow is { } narrow)
             violation = narrow(trace, violation);

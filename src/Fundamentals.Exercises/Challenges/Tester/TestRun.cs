@@ -1,4 +1,6 @@
 using System.Diagnostics.CodeAnalysis;
+using System.Reflection;
+using System.Runtime.CompilerServices;
 using System.Text;
 using Fundamentals.Charts.Diagrams;
 using Fundamentals.Exercises.Checking;
@@ -42,6 +44,15 @@ internal sealed class TestRun
     public int Clients => Attempt.Clients;
 
     public TimeSpan Now => Simulation.Now;
+
+    /// <summary>Gets a value indicating whether a scheduled fault, such as a partition, can drop a message.</summary>
+    public bool CanDropMessages => Attempt.Schedule.Faults.Any(scheduled => scheduled.Fault.Kind
+        is FaultKind.Partition or FaultKind.PartitionOneWay or FaultKind.Isolate or FaultKind.Crash or FaultKind.Loss);
+
+    /// <summary>Gets a value indicating whether the learner has declared the node's <c>Receive</c> as async.</summary>
+    public bool HasAsyncHandler => _nodes.Values.Any(node => node.Instance?.GetType()
+        .GetMethod("Receive", BindingFlags.Instance | BindingFlags.NonPublic, [typeof(Message)])?
+        .IsDefined(typeof(AsyncStateMachineAttribute)) is true);
 
     /// <summary>Gets or sets a check that runs after each handler, with the node's name.</summary>
     public Action<string>? AfterHandler { get; set; }

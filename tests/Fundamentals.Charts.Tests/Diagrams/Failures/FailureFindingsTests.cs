@@ -5,7 +5,7 @@ using static Fundamentals.Charts.Tests.Diagrams.BuggyDesigns;
 
 namespace Fundamentals.Charts.Tests.Diagrams;
 
-/// <summary>The sentences between a fault and its harm. The faults are staged, so no search order matters.</summary>
+/// <summary>The sentences of a failure, which tell only its faults and its damage. The faults are staged, so no search order matters.</summary>
 public sealed class FailureFindingsTests
 {
     [Fact]
@@ -15,59 +15,73 @@ public sealed class FailureFindingsTests
 
         Assert.Equal("The card is charged twice", picture.Texts[0].Value);
         Assert.Contains("Fault: the response to “charge” is lost.", picture.Prose);
-        Assert.Contains("shop stops waiting for “charge”, although bank got it, and sends it again.", picture.Prose);
-        Assert.Equal(["bank handles another “charge” from shop, and answers “receipt 2”."], picture.RedSentences);
+        Assert.Contains("call times out", picture.Prose);
+        Assert.Equal(["bank handles shop's “charge”, and answers “receipt 2”."], picture.RedSentences);
         Assert.Single(picture.Texts, text => text.Value.Contains("twice", StringComparison.Ordinal));
     }
 
     [Fact]
-    public void Draw_AnOldRetry_ShowsWhatItOverwrites()
+    public void Draw_AnOldRetry_LabelsTheWritesButNumbersOnlyTheFault()
     {
-        var picture = Draw(UnversionedCopies, AtStart(Fault.LoseMessage("left", "right")));
+        var loss = AtStart(Fault.LoseMessage("left", "right"));
 
-        Assert.Equal("At the end, “the replicas agree” is still false", picture.Texts[0].Value);
-        Assert.Contains("“Set(2)” overtakes the older “Set(1)”.", picture.Prose);
-        Assert.Contains("and replaces “v2” with “v1”.", picture.Prose);
-        Assert.DoesNotContain("although", picture.Prose);
+        var text = Lifelines.Of(Run(UnversionedCopies, new(loss))).AltText;
+
+        Assert.StartsWith("At the end, “the replicas agree” is still false", text);
+        Assert.Equal(["(1) Fault: “Set(1)” is lost."], NumberedIn(text));
+        Assert.Matches(@"left → right: Set\(2\);.*left → right: Set\(1\);", text);
     }
 
     [Fact]
-    public void Draw_ACrashBeforeSending_HasNoArrowAndSaysWhatNeverArrives()
+    public void Draw_ALossThatIsNeverMadeUp_SaysSo()
+    {
+        var loss = AtStart(Fault.LoseMessage("buffer", "db"));
+
+        Assert.Contains("“flush” is lost, and db never gets it.", Draw(TimedFlush, loss).Prose);
+    }
+
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Draw_AMessageThatIsLateAndRepeated_NamesBothFaults(bool isDelayFirst)
+    {
+        var delay = AtStart(Fault.DelayMessage("shop", "bank", 50.Milliseconds));
+        var duplicate = AtStart(Fault.DuplicateMessage("shop", "bank", 20.Milliseconds));
+        var schedule = isDelayFirst ? new FaultSchedule(delay, duplicate) : new(duplicate, delay);
+        var sim = Run(DoubleCharge, schedule);
+
+        Assert.Contains("“charge” is delayed by 50 ms, and is duplicated.", Lifelines.Of(sim).AltText);
+        Assert.Matches("(?s)50 ms late.*arrives twice", Lifelines.Of(sim.Trace, "Two faults").AltText);
+    }
+
+    [Fact]
+    public void Draw_ACrashBeforeSending_NamesTheMessageButDrawsNoArrow()
     {
         var picture = Draw(UnversionedCopies, AtStart(Fault.CrashBeforeSending("left", "right", 1.Seconds)));
 
         Assert.Contains("just before it sends “Set(1)” to right", picture.Prose);
-        Assert.Contains("right never gets “Set(1)” from left", picture.Prose);
         Assert.Single(picture.Lines(LayoutTests.Bold, "1.1"), line => Math.Abs(line.Y2 - line.Y1) > 20);
         Assert.DoesNotContain("faint", picture.Prose);
     }
 
     [Fact]
-    public void Draw_ALossAndThenACrash_NamesTheAbandonedCall()
+    public void Draw_ALossAndThenACrash_NamesBoth()
     {
         var loss = AtStart(Fault.LoseMessage("left", "right", number: 2));
 
         var picture = Draw(UnversionedCopies, loss, new(Fault.Crash("left"), 50.Milliseconds, 1.Seconds));
 
         Assert.Contains("with 2 faults", picture.Prose);
-        Assert.Contains("Fault: “Set(2)” is lost.", picture.Prose);
-        Assert.Contains("That abandons its call “Set(2)”.", picture.Prose);
+        Assert.Contains("Fault: “Set(2)” is lost", picture.Prose);
+        Assert.Contains("Fault: left crashes for 1 s.", picture.Prose);
     }
 
     [Fact]
-    public void Draw_ACrashWithAPendingTimer_NamesTheTimer()
+    public void Draw_AStaleRead_NumbersOnlyTheFaultAndTheStepThatBreaksTheRule()
     {
-        var picture = Draw(TimedFlush, new ScheduledFault(Fault.Crash("buffer"), 1.Seconds, 10.Milliseconds));
+        var text = Lifelines.Of(Run(ReplicaRead, new(AtStart(Fault.LoseMessage("primary", "replica"))))).AltText;
 
-        Assert.Contains("That cancels its timer for “flush”.", picture.Prose);
-    }
-
-    [Fact]
-    public void Draw_AStaleRead_NamesTheWriteThatItMissed()
-    {
-        var picture = Draw(ReplicaRead, AtStart(Fault.LoseMessage("primary", "replica")));
-
-        Assert.Contains("replica answers “get” with “0” without having seen primary's “Set(1)”.", picture.Prose);
+        Assert.Equal(["(1) Fault: “Set(1)” is lost.", "(2) Ann gets “0” from replica."], NumberedIn(text));
     }
 
     [Fact]
@@ -142,19 +156,6 @@ public sealed class FailureFindingsTests
     }
 
     [Fact]
-    public void Draw_AMarkWhereAWriteIsSent_NamesTheOutdatedReadThatItUsed()
-    {
-        var schedule = new FaultSchedule(AtStart(Fault.StartLate("Ann", 3.Seconds)));
-        var sim = Run(LostUpdate, schedule);
-        var write = sim.Trace.Events.Last(happened => happened is { Kind: TraceKind.Send, Message.To: "db" });
-
-        var diagram = FailureStory.Draw(
-            sim.Trace, sim.Violation!, schedule, new("A like is lost.", new HarmMark(write.Id, "This overwrites it.")));
-
-        Assert.Contains("db gives two “get” calls the same answer", diagram.AltText);
-    }
-
-    [Fact]
     public void Draw_ANestedRecord_ShowsItsValues()
     {
         var picture = Draw(Renew, AtStart(Fault.LoseMessage("Ann", "db")));
@@ -170,33 +171,7 @@ public sealed class FailureFindingsTests
         }
     }
 
-    [Fact]
-    public void Draw_AnotherWordForOk_ChangesOnlyThatWord()
-    {
-        var ok = Draw(sim => SaveTwice(sim, "OK")).Prose;
-        var saved = Draw(sim => SaveTwice(sim, "ok")).Prose;
-
-        Assert.Equal(ok, saved, ignoreCase: true);
-        Assert.DoesNotContain("After that answer", saved);
-
-        static void SaveTwice(Simulation sim, string acknowledgment)
-        {
-            var saves = 0;
-            sim.AddService("db", db => db.Map("save", () =>
-            {
-                saves++;
-                return acknowledgment;
-            }));
-            sim.AddUser("Ann", async ann =>
-            {
-                await ann.Call("db", "save");
-                await ann.Call("db", "save");
-            });
-            sim.AddUser("Bob", async bob => { await bob.Call("db", "save"); });
-            sim.Never("the disk is full", () => saves > 2);
-            sim.RunFor(1.Seconds);
-        }
-    }
+    private static IEnumerable<string> NumberedIn(string text) => text.Split('\n').Where(line => line.StartsWith('('));
 
     private static ScheduledFault AtStart(Fault fault) => new(fault, TimeSpan.Zero);
 

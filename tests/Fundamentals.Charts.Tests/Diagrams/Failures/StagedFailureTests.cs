@@ -8,7 +8,7 @@ namespace Fundamentals.Charts.Tests.Diagrams;
 /// <summary>The picture of a broken run that its author staged.</summary>
 public sealed class StagedFailureTests
 {
-    private const string SecondCharge = "bank handles another “charge” from shop, and answers “receipt 2”.";
+    private const string SecondCharge = "bank handles shop's “charge”, and answers “receipt 2”.";
 
     [Fact]
     public void Of_ABrokenRun_SaysWhatTheSearchSays()
@@ -24,7 +24,7 @@ public sealed class StagedFailureTests
     {
         var diagram = Lifelines.Of(LoseTheReceipt(), new() { Order = ["bank", "Ann"], Verdict = "Refund her." });
 
-        Assert.Matches("(?s)of bank, Ann and shop.*is lost.*sends it again.*Refund her", diagram.AltText);
+        Assert.Matches("(?s)of bank, Ann and shop.*is lost.*Refund her", diagram.AltText);
         Assert.Equal([SecondCharge], new SvgLayout(diagram).RedSentences);
     }
 
@@ -48,6 +48,30 @@ public sealed class StagedFailureTests
 
         Assert.Contains("Fault: “receipt 1” from bank to shop is lost.", text);
         Assert.DoesNotContain("without any fault", text);
+    }
+
+    [Fact]
+    public void Of_APartitionIntoTwoGroups_KeepsEachSideTogether()
+    {
+        var sim = new Simulation(seed: 1);
+        string[] nodes = ["a", "b", "c", "d"];
+        foreach (var (node, next) in nodes.Zip([.. nodes[1..], nodes[0]]))
+        {
+            sim.AddService(node, app =>
+            {
+                app.Map("beat", () => { });
+                app.Every(1.Seconds, () => app.Send(next, "beat"));
+            });
+        }
+
+        sim.Faults.Partition(["a", "c"], ["b", "d"]);
+        sim.Eventually("a node leads", () => false);
+        sim.RunFor(1500.Milliseconds);
+
+        var text = Lifelines.Of(sim).AltText;
+
+        Assert.Contains("A partition separates a and c from b and d", text);
+        Assert.Matches("Lifelines of ([ac], [ac]|[bd], [bd]),", text);
     }
 
     private static Simulation LoseTheReceipt() =>

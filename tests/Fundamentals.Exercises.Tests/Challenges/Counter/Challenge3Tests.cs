@@ -86,9 +86,46 @@ public sealed class Challenge3Tests : IDisposable
         Assert.Equal(result.Failure!.Trace!.Fingerprint(), again.Failure!.Trace!.Fingerprint());
     }
 
+    [Theory]
+    [InlineData(1, false)]
+    [InlineData(2, true)]
+    public void Check_AMissingAdd_AdvisesResendingOnlyIfTheRunCanLoseOne(int stage, bool advisesResending)
+    {
+        var exercise = (Exercise<Func<Peers, NodeDisk, Protocol>>)Challenge3.All[stage - 1];
+
+        var result = exercise.Check((peers, _) => new SendsOnce(peers, tellsPeers: stage > 1), _folder.Options);
+
+        Assert.Equal("Convergence", result.Failure?.Property);
+        Assert.Equal(advisesResending, result.Message.Contains("Resend", StringComparison.Ordinal));
+    }
+
     private static Func<Peers, NodeDisk, Protocol> Factory(object bug) => (peers, disk) =>
         bug is GossipBug gossip ? new GossipCounter(peers, disk, gossip) : new LogCounter(peers, disk, (LogBug)bug);
 
     private CheckResult Check(int stage, object bug) =>
         ((Exercise<Func<Peers, NodeDisk, Protocol>>)Challenge3.All[stage - 1]).Check(Factory(bug), _folder.Options);
+
+    private sealed class SendsOnce(Peers peers, bool tellsPeers) : Protocol(peers)
+    {
+        private long _total;
+
+        protected override void Receive(Message message)
+        {
+            switch (message.Body)
+            {
+                case Challenge3.Add add:
+                    _total += add.Amount;
+                    foreach (var peer in Peers.Where(_ => tellsPeers))
+                        Send(peer, add.Amount);
+                    Reply(message, new Challenge3.Added(add.Key));
+                    break;
+                case long amount:
+                    _total += amount;
+                    break;
+                default:
+                    Reply(message, new Challenge3.Total(_total));
+                    break;
+            }
+        }
+    }
 }

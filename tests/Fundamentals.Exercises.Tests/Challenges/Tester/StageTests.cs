@@ -223,6 +223,15 @@ public sealed class StageTests : IDisposable
         Assert.Equal("paris never returned while handling String from ann at 1 ms", result.Got);
     }
 
+    [Fact]
+    public void Check_AFailingNodeWithAnAsyncReceive_PointsToAfterInsteadOfTheStagesAdvice()
+    {
+        var result = Check((peers, _) => new Awaiting(peers));
+
+        Assert.Equal(CheckStatus.Wrong, result.Status);
+        Assert.Matches("async.*After", result.Message);
+    }
+
     private static Protocol CountInMemory(Peers peers, NodeDisk disk)
     {
         var last = 0;
@@ -253,6 +262,15 @@ public sealed class StageTests : IDisposable
     private sealed class Unfinished(Peers peers) : Protocol(peers)
     {
         protected override void Receive(Message message) => throw new NotSolvedException();
+    }
+
+    private sealed class Awaiting(Peers peers) : Protocol(peers)
+    {
+        protected override async void Receive(Message message)
+        {
+            Reply(message, new Ticket(1));
+            await new TaskCompletionSource().Task;
+        }
     }
 
     private sealed class Handler(Peers peers, Action<Handler, Message> receive) : Protocol(peers)

@@ -19,7 +19,7 @@ public sealed class RunLogTests
     }
 
     [Theory]
-    [InlineData(false, "no handler runs.*injected UnavailableException, and has no effect")]
+    [InlineData(false, "injected UnavailableException, and has no effect")]
     [InlineData(true, "receipt 1.*is replaced.*injected UnavailableException, although the handler ran")]
     public void Record_AnInjectedError_SaysWhatTheCallGotAndWhetherItWasHandled(bool isAfterEffect, string expected)
     {

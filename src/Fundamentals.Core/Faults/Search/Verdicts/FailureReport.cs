@@ -11,17 +11,24 @@ internal static class FailureReport
         [
             Invariant($"Run {runNumber:N0} fails. {shrunk.Failure}"),
             $"It takes {Summarize(shrunk)}",
-            .. shrunk.Schedule.Faults.Select(scheduled => $"  {Describe(scheduled)}."),
+            .. ListFaults(shrunk),
             .. shrunk.Schedule.Faults.Select(scheduled => AdviceFor(scheduled, shrunk.Simulation))
                 .OfType<string>().Distinct(),
         ];
         return string.Join('\n', lines);
     }
 
-    public static string OfNemesis(Trial failed, Trial shrunk, IReadOnlyDictionary<FaultKind, int> exercised) =>
-        $"Seed {failed.Seed} fails: {shrunk.Failure}\n"
-        + $"It needs {shrunk.Schedule.Faults.Count} of its {failed.Schedule.Faults.Count} faults.\n"
-        + PassReport.DescribeKinds(exercised);
+    public static string OfNemesis(Trial failed, Trial shrunk, IReadOnlyDictionary<FaultKind, int> exercised)
+    {
+        string[] lines =
+        [
+            $"Seed {failed.Seed} fails: {shrunk.Failure}",
+            $"It needs {shrunk.Schedule.Faults.Count} of its {failed.Schedule.Faults.Count} faults.",
+            .. ListFaults(shrunk),
+            PassReport.DescribeKinds(exercised),
+        ];
+        return string.Join('\n', lines);
+    }
 
     /// <summary>Adds the run's exception to a report. Without a fault, that is the likelier news, so it leads.</summary>
     public static string WithException(string report, Trial failed)
@@ -39,7 +46,7 @@ internal static class FailureReport
     {
         [] => "Without any fault",
         { Count: <= 2 } few => $"With {(few.Count == 1 ? "one fault" : "two faults")} "
-            + $"({string.Join("; ", few.Select(Describe))})",
+            + $"({string.Join("; ", few.Select(FaultWords.Of))})",
         var many => $"With {many.Count} faults",
     };
 
@@ -53,18 +60,8 @@ internal static class FailureReport
         return startsLate ? $"other timing and {faults}:" : $"{faults}:";
     }
 
-    private static string Describe(ScheduledFault scheduled)
-    {
-        var (fault, at, length) = scheduled;
-        var duration = length is null ? "" : $", for {Code.Words(length.Value)}";
-        if (fault.Kind is not FaultKind.Skew)
-            return length is null ? $"{fault}" : $"{fault} at {Code.ExactWords(at)}{duration}";
-        var size = Code.Words(fault.Offset.Duration());
-        var isAhead = fault.Offset > TimeSpan.Zero;
-        return at == TimeSpan.Zero
-            ? $"{fault.Nodes[0]}'s clock is {size} {(isAhead ? "ahead" : "behind")}{duration}"
-            : $"{fault.Nodes[0]}'s clock jumps {size} {(isAhead ? "ahead" : "back")} at {Code.ExactWords(at)}{duration}";
-    }
+    private static IEnumerable<string> ListFaults(Trial shrunk) =>
+        shrunk.Schedule.Faults.Select(scheduled => $"  {FaultWords.Of(scheduled)}.");
 
     private static string? AdviceFor(ScheduledFault scheduled, Simulation sim) => scheduled.Fault.Kind switch
     {
