@@ -18,6 +18,7 @@ public sealed partial class Ticket01
             world.Settle();
 
             RequireOneCharge(world, purchase);
+            world.RequireBooksBalance(Ledgers.Parcels | Ledgers.Points);
         });
 
     [Fact]
@@ -29,12 +30,14 @@ public sealed partial class Ticket01
         world.Steps.PauseBefore(step => step is { Actor: "Ann", Server.Name: "A", Kind: not StepKind.AfterRead });
 
         var firstClick = ann.StartBuying(purchase);
+        world.Wait(TimeSpan.FromSeconds(1));
         var secondClick = ann.StartBuying(purchase, serverB);
         world.Steps.Resume();
         ann.Await(firstClick);
         ann.Await(secondClick);
 
         RequireOneCharge(world, purchase);
+        world.RequireBooksBalance(Ledgers.All);
     });
 
     [Fact]
@@ -48,6 +51,7 @@ public sealed partial class Ticket01
 
         var charges = world.ChargesFor(purchase);
         world.Require(charges == 2, $"Ann placed two separate orders, but the number of charges is {charges}.");
+        world.RequireBooksBalance(Ledgers.All);
     });
 
     private static void RequireOneCharge(World world, Purchase purchase)
@@ -55,6 +59,5 @@ public sealed partial class Ticket01
         var charges = world.ChargesFor(purchase);
         world.Require(
             charges == 1, $"Ann placed one order and was charged {charges} times.{world.Network.KeyNote(purchase)}");
-        world.RequireBooksBalance(Ledgers.Parcels | Ledgers.Points);
     }
 }

@@ -6,6 +6,7 @@ public sealed partial class Ticket05
     [Theory]
     [InlineData(Mishap.Crash)]
     [InlineData(Mishap.DatabaseError)]
+    [InlineData(Mishap.Disconnect)]
     public Task An_order_ships_if_and_only_if_it_is_paid(Mishap mishap) => Scenario.ForEachStep(world =>
     {
         var ann = world.Customer("Ann");
@@ -14,7 +15,22 @@ public sealed partial class Ticket05
         ann.Buy(ann.NewPurchase());
         world.Settle();
 
-        world.RequireBooksBalance(Ledgers.Parcels);
+        world.RequireBooksBalance(Ledgers.Parcels | Ledgers.Stock);
+    });
+
+    [Fact]
+    public Task An_order_ships_although_a_worker_is_busy_with_an_earlier_one() => Scenario.ForEachStep(world =>
+    {
+        var (ann, bob) = (world.Customer("Ann"), world.Customer("Bob"));
+        world.Steps.PauseBefore(step => step is { IsByWorker: true, IsChange: true });
+
+        ann.Buy(ann.NewPurchase());
+        world.Settle(until: () => world.Steps.WasPaused);
+        var bobsCheckout = bob.StartBuying(bob.NewPurchase() with { Quantity = 2 });
+        world.Steps.Resume();
+        bob.Await(bobsCheckout);
+
+        world.RequireBooksBalance(Ledgers.Money | Ledgers.Stock | Ledgers.Parcels);
     });
 
     // On PostgreSQL, Bob's rows then get the higher IDs but are visible first.

@@ -33,6 +33,24 @@ public sealed partial class Ticket06
     });
 
     [Fact]
+    public Task A_repeat_is_recognized_after_a_later_order() => Scenario.ForEachStep(world =>
+    {
+        var ann = world.Customer("Ann");
+        _ = (world.ServerA, world.ServerB);
+        world.Steps.PauseBefore(IsBackgroundWork);
+
+        ann.Buy(ann.NewPurchase());
+        world.Settle(until: () => world.Steps.WasPaused);
+        var secondCheckout = ann.StartBuying(ann.NewPurchase() with { Quantity = 2 });
+        world.Settle();
+        world.Steps.Resume();
+        ann.Await(secondCheckout);
+        world.Settle();
+
+        RequirePoints(world, 60);
+    });
+
+    [Fact]
     public Task Each_order_earns_its_own_points() => Scenario.Run(world =>
     {
         var ann = world.Customer("Ann");

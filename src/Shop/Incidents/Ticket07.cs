@@ -30,7 +30,7 @@ public sealed partial class Ticket07
 
     [Fact]
     public Task A_five_minute_outage_loses_no_order() => Scenario.ForEach(
-        [Fault.Fails(503), Fault.Fails(429)],
+        [Fault.Fails(503), Fault.Fails(429), Fault.Fails(500), Fault.RefusesConnections],
         (world, fault) =>
         {
             var ann = world.Customer("Ann");

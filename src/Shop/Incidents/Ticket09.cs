@@ -8,12 +8,13 @@ public sealed class Ticket09
     [Fact]
     public Task A_slow_page_view_does_not_bring_back_the_old_price() => Scenario.ForEachStep(world =>
     {
-        var (ann, maya) = (world.Customer("Ann"), world.Customer("Maya"));
+        var (ann, maya) = Begin(world);
         world.Steps.PauseBefore(step => step.Actor == "Ann");
 
         var view = ann.Start(HttpMethod.Get, Page);
         var change = StartPriceChange(maya);
         world.Wait(TimeSpan.FromSeconds(10));
+        world.Scheduler.Leap(TimeSpan.FromMinutes(2));
         var earlyView = change.IsCompleted ? maya.Start(HttpMethod.Get, Page) : null;
         world.Steps.Resume();
         ann.Await(view);
@@ -27,7 +28,7 @@ public sealed class Ticket09
     [Fact]
     public Task A_slow_price_change_does_not_bring_back_the_old_price() => Scenario.ForEachStep(world =>
     {
-        var (ann, maya) = (world.Customer("Ann"), world.Customer("Maya"));
+        var (ann, maya) = Begin(world);
         world.Steps.PauseBefore(step => step.Actor == "Maya");
 
         var change = StartPriceChange(maya);
@@ -42,7 +43,7 @@ public sealed class Ticket09
     [Fact]
     public Task The_page_is_cached_and_other_servers_follow_within_a_minute() => Scenario.Run(world =>
     {
-        var (ann, maya) = (world.Customer("Ann"), world.Customer("Maya"));
+        var (ann, maya) = Begin(world);
 
         for (var view = 0; view < 10; view++)
         {
@@ -66,10 +67,50 @@ public sealed class Ticket09
         RequireNewPrice(world, ann.Get(Page, world.ServerB));
     });
 
-    private static Task<Response> StartPriceChange(Customer merchandiser) =>
-        merchandiser.Start(HttpMethod.Put, "/admin/products/1/price", new { PriceCents = 1500 });
+    [Fact]
+    public Task Later_changes_show_too_wherever_they_are_made() => Scenario.Run(world =>
+    {
+        var (ann, maya) = Begin(world);
 
-    private static void RequireNewPrice(World world, Response page) => world.Require(
-        (int?)page.Body?["priceCents"] == 1500,
-        $"Maya's change from 20 to 15 EUR had finished, but the next page view got {page}.");
+        foreach (var euros in new[] { 15, 12, 18 })
+        {
+            ann.Get(Page);
+            maya.Await(StartPriceChange(maya, euros));
+            RequireNewPrice(world, maya.Get(Page), euros);
+        }
+
+        maya.Await(StartPriceChange(maya, euros: 10, world.ServerB));
+        world.Wait(TimeSpan.FromSeconds(61));
+        world.Story.Note("A minute passes, which is how long the other servers may take.");
+        RequireNewPrice(world, ann.Get(Page, world.ServerA), euros: 10);
+    });
+
+    [Theory]
+    [InlineData(Mishap.Disconnect)]
+    [InlineData(Mishap.DatabaseError)]
+    public Task A_page_view_that_ends_early_blocks_nobody(Mishap mishap) => Scenario.ForEachStep(world =>
+    {
+        var (ann, maya) = Begin(world);
+        world.Steps.Inject(mishap, step => step.Actor == "Ann");
+
+        ann.Get(Page);
+
+        var nextView = world.Customer("Bob").Get(Page);
+        world.Require(nextView.Status == 200, $"Ann's page view ended early, and then Bob's got {nextView}.");
+        maya.Await(StartPriceChange(maya));
+        RequireNewPrice(world, maya.Get(Page));
+    });
+
+    private static (Customer Ann, Customer Maya) Begin(World world)
+    {
+        world.Story.WatchedColumn = "PriceCents";
+        return (world.Customer("Ann"), world.Customer("Maya"));
+    }
+
+    private static Task<Response> StartPriceChange(Customer merchandiser, int euros = 15, Server? server = null) =>
+        merchandiser.Start(HttpMethod.Put, "/admin/products/1/price", new { PriceCents = euros * 100 }, server);
+
+    private static void RequireNewPrice(World world, Response page, int euros = 15) => world.Require(
+        (int?)page.Body?["priceCents"] == euros * 100,
+        $"Maya's change to {euros} EUR had finished, but the next page view got {page}.");
 }

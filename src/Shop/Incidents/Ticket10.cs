@@ -37,4 +37,17 @@ public sealed class Ticket10
             page.Body?["alsoBought"]?.AsArray().Count == 2,
             "The recommendations service is back to its usual 300 ms, but the page recommends nothing.");
     });
+
+    [Fact]
+    public Task A_visitor_who_leaves_does_not_cost_the_next_one_anything() => Scenario.ForEachStep(world =>
+    {
+        world.Steps.Inject(Mishap.Disconnect, step => step.Actor == "Ann");
+
+        world.Customer("Ann").Get("/products/1");
+        var page = world.Customer("Bob").Get("/products/1");
+
+        world.Require(
+            page.Body?["alsoBought"]?.AsArray().Count == 2,
+            "The recommendations service is healthy, but after Ann left, Bob's page recommends nothing.");
+    });
 }

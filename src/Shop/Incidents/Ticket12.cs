@@ -8,6 +8,7 @@ public sealed class Ticket12
     {
         Customer[] customers = [world.Customer("Ann"), world.Customer("Bob")];
         customers[1].IsSampled = false;
+        world.Story.Traces = new(customers);
         world.Story.Note("Ann's trace is sampled and Bob's isn't, so only its ID in the logs connects his order's steps.");
         var purchases = Array.ConvertAll(customers, customer => customer.NewPurchase());
         foreach (var (customer, purchase) in customers.Zip(purchases))

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using static Shop.Tests.Proofs.Variant;
 
 namespace Shop.Tests.Proofs;
@@ -32,6 +33,18 @@ public sealed class IncidentTests
         verdict.Is(Outcome.Fails, Symptoms[ticket - 1]);
         for (var run = 1; run < Sweep.Of(5, sample: 2); run++)
             Assert.Equal(verdict, await Verdict.OfAsync(BrokenOn("Sqlite"), ticket));
+    }
+
+    [Theory]
+    [Trait("Runs", "InCi")]
+    [InlineData(3, "read Products -> Stock = 2", "update Products (Stock = 1)")]
+    [InlineData(9, "in the cache -> miss", "PriceCents = 2000", "from the cache -> it isn't there", "store product:1", "-> hit")]
+    [InlineData(12, "insert into Queue  [Ann's trace]", "read Queue  [no trace]", "(201)  [NEW trace #1]")]
+    public async Task BrokenShopsStory_ShowsTheTicketsSubject(int ticket, params string[] steps)
+    {
+        var story = (await Verdict.OfAsync(BrokenOn("Sqlite"), ticket)).Message;
+
+        Assert.Matches(string.Join("(?s:.*)", steps.Select(Regex.Escape)), story);
     }
 
     [Fact]

@@ -15,6 +15,16 @@ internal static class RightFixes
     public const string Publish = "await queue.PublishAsync(OrderPaid.From(order).ToJson());";
     public const string DeleteFromOutbox = "await db.Outbox.Where(m => m.Id == message.Id).ExecuteDeleteAsync();";
 
+    public const string ConditionalUpdate = """
+        var isReserved = await db.Products.Where(p => p.Id == order.ProductId && p.Stock >= order.Quantity)
+            .ExecuteUpdateAsync(s => s.SetProperty(p => p.Stock, p => p.Stock - order.Quantity)) == 1;
+        """;
+
+    public const string Release = """
+        await db.Products.Where(p => p.Id == order.ProductId)
+            .ExecuteUpdateAsync(s => s.SetProperty(p => p.Stock, p => p.Stock + order.Quantity));
+        """;
+
     public static (int Ticket, string Name, Func<Variant> Make)[] All =>
     [
         (1, "the order ID as the key", () => WithKey("order.Id.ToString()")),
@@ -30,10 +40,21 @@ internal static class RightFixes
             .Edit("Checkout.cs", "order.Status = await", "db.Orders.Add(order); await db.SaveChangesAsync(); order.Status = await")),
         (2, "pending unless declined", () => WithOtherResponses("OrderStatus.Pending")),
         (2, "throw unless declined", () => WithOtherResponses("throw new HttpRequestException()")),
-        (3, "a conditional update", () => WithReservation("""
-            var isReserved = await db.Products.Where(p => p.Id == order.ProductId && p.Stock >= order.Quantity)
-                .ExecuteUpdateAsync(s => s.SetProperty(p => p.Stock, p => p.Stock - order.Quantity)) == 1;
-            """)),
+        (3, "a conditional update", () => WithReservation(ConditionalUpdate)),
+        (3, "hint 3: reserve and insert in one transaction", () => Broken
+            .Edit("Checkout.cs", Reserve, "await db.SaveChangesAsync();", $$"""
+                await using (var transaction = await db.Database.BeginTransactionAsync())
+                {
+                    {{ConditionalUpdate}}
+                    if (!isReserved) { order.Status = OrderStatus.SoldOut; return order; }
+                    db.Orders.Add(order);
+                    await db.SaveChangesAsync();
+                    await transaction.CommitAsync();
+                }
+                order.Status = await payments.ChargeAsync(order);
+                if (order.Status == OrderStatus.Declined) {{Release}}
+                await db.SaveChangesAsync();
+                """)),
         (3, "a concurrency token, retried with a clean context", () => WithTokenRetry("db.ChangeTracker.Clear();")),
         (3, "synchronous calls in a transaction", () => WithReservation("""
             using var transaction = db.Database.BeginTransaction();
@@ -50,6 +71,7 @@ internal static class RightFixes
                 FindAsync(Order order) => order.Status == OrderStatus.Declined
                     && await http.PostAsync($"charges/{order.Id}/refund", null) is not null ? OrderStatus.Declined :
                 """)),
+        (4, "pass the request's token, and leave the rest to the job", () => WithRequestToken(Repaired)),
         (5, "an outbox", WithOutbox),
         (5, "insert into the queue's table", () => Broken
             .Edit("Checkout.cs", Publish, "{ }")
@@ -97,18 +119,9 @@ internal static class RightFixes
             .Edit("Program.cs", "services.AddHybridCache();", "services.AddHybridCache(); services.AddOutputCache();")
             .Edit("Program.cs", "app.MapCatalog();", "app.UseOutputCache(); app.MapCatalog();")
             .Edit("CatalogEndpoints.cs", "bestsellers.GetAsync())", "bestsellers.GetAsync()).CacheOutput()")),
+        (8, "a shared task that no visitor can cancel", () => WithSharedTask("CancellationToken.None", "IsFaulted")),
         (9, "a version in the key", () => Broken.WithRepaired("ProductCatalog.cs")),
-        (9, "one lock for loading and invalidating", () => Broken
-            .Edit("ProductCatalog.cs", Invalidate, $"await _gate.WaitAsync(); {Invalidate} _gate.Release();")
-            .Edit("ProductCatalog.cs", "public ValueTask<ProductDetails?> FindAsync(", """
-                readonly SemaphoreSlim _gate = new(1);
-                public async Task<ProductDetails?> FindAsync(int id, CancellationToken cancellationToken)
-                {
-                    await _gate.WaitAsync();
-                    try { return await FindUnlockedAsync(id, default); } finally { _gate.Release(); }
-                }
-                ValueTask<ProductDetails?> FindUnlockedAsync(
-                """)),
+        (9, "one lock for loading and invalidating", WithCatalogLock),
         (10, "HttpClient.Timeout and a fallback", () => Broken.WithRepaired("RecommendationsClient.cs")),
         (10, "CancelAfter, which uses a real timer", () => Broken.WithRepaired("RecommendationsClient.cs")
             .Edit("RecommendationsClient.cs", ShortTimeout, "")
@@ -133,12 +146,18 @@ internal static class RightFixes
         "PaymentClient.cs", ": OrderStatus.Declined;", $": (int)response.StatusCode == 402 ? OrderStatus.Declined : {status};");
 
     /// <summary>Reserves before charging, with code that sets isReserved, and releases the stock after a decline.</summary>
-    public static Variant WithReservation(string code) => Broken
+    public static Variant WithReservationPerClick(string code) => Broken
         .Edit("Checkout.cs", Reserve, "if (product.Stock < order.Quantity)", $"{code}\nif (!isReserved)")
-        .Edit("Checkout.cs", "if (order.Status == OrderStatus.Paid)\n            product", "Quantity;", """
-            if (order.Status == OrderStatus.Declined)
-                await db.Products.Where(p => p.Id == order.ProductId)
-                    .ExecuteUpdateAsync(s => s.SetProperty(p => p.Stock, p => p.Stock + order.Quantity));
+        .Edit("Checkout.cs", "if (order.Status == OrderStatus.Paid)\n            product", "Quantity;", $"""
+            if (order.Status == OrderStatus.Declined) {Release}
+            """);
+
+    /// <summary>The same, but a click that finds the order already saved gives its copies back.</summary>
+    public static Variant WithReservation(string code) => WithReservationPerClick(code)
+        .Edit("Checkout.cs", "db.Orders.Add(order);", "SaveChangesAsync();", $$"""
+            db.Orders.Add(order);
+            try { await db.SaveChangesAsync(); }
+            catch (DbUpdateException) when (order.Status == OrderStatus.Paid) { {{Release}} throw; }
             """);
 
     public static Variant WithTokenRetry(string afterConflict) => WithReservation($$"""
@@ -208,6 +227,44 @@ internal static class RightFixes
             }
             async Task<int[]?> GetUnlockedAsync() =>
             """);
+
+    public static Variant WithCatalogLock() => Broken
+        .Edit("ProductCatalog.cs", Invalidate, $"await _gate.WaitAsync(); {Invalidate} _gate.Release();")
+        .Edit("ProductCatalog.cs", "public ValueTask<ProductDetails?> FindAsync(", """
+            readonly SemaphoreSlim _gate = new(1);
+            public async Task<ProductDetails?> FindAsync(int id, CancellationToken cancellationToken)
+            {
+                await _gate.WaitAsync();
+                try { return await FindUnlockedAsync(id, default); } finally { _gate.Release(); }
+            }
+            ValueTask<ProductDetails?> FindUnlockedAsync(
+            """);
+
+    /// <summary>Caches the query's task, and evicts it if it ends in the given state.</summary>
+    public static Variant WithSharedTask(string queryToken, string evictedIf) => Broken
+        .Edit("CatalogEndpoints.cs", "bestsellers) => bestsellers.GetAsync()", "list, CancellationToken aborted) => list.GetAsync(aborted)")
+        .Edit("Bestsellers.cs", "public async Task<int[]?> GetAsync()", "});", $$"""
+            public async Task<int[]> GetAsync(CancellationToken aborted)
+            {
+                Lazy<Task<int[]>> load;
+                lock (cache)
+                    load = cache.Get<Lazy<Task<int[]>>>("list")
+                        ?? cache.Set("list", new Lazy<Task<int[]>>(() => LoadAsync({{queryToken}})), TimeSpan.FromMinutes(1));
+                try { return await load.Value.WaitAsync(aborted); }
+                catch when (load.Value.{{evictedIf}}) { cache.Remove("list"); throw; }
+            }
+            async Task<int[]> LoadAsync(CancellationToken token)
+            {
+                await using var db = replica.CreateDbContext();
+                return await db.Orders.TopProductIds().ToArrayAsync(token);
+            }
+            """);
+
+    /// <summary>Gives the checkout the request's token, which it passes to the provider's call.</summary>
+    public static Variant WithRequestToken(Variant shop) => shop
+        .Edit("Program.cs", "services.AddWorkers();", "services.AddWorkers(); services.AddHttpContextAccessor();")
+        .Edit("PaymentClient.cs", "(HttpClient http)", "(HttpClient http, IHttpContextAccessor web)")
+        .Edit("PaymentClient.cs", "SendAsync(request)", "SendAsync(request, web.HttpContext?.RequestAborted ?? default)");
 
     public static Variant WithOutbox() => WithInboxAndOutboxTables()
         .Edit("Workers.cs", "<OrderConsumer>();", "<OrderConsumer>().AddHostedService<OutboxRelay>();")

@@ -46,6 +46,13 @@ internal static class WrongFixes
             """)),
         (2, "every 4xx but 429 is a decline", "it was charged", () =>
             WithOtherResponses("(int)response.StatusCode is < 500 and not 429 ? OrderStatus.Declined : OrderStatus.Pending")),
+        (2, "an invalid card is a decline", "request invalid", () =>
+            WithOtherResponses("(int)response.StatusCode == 400 ? OrderStatus.Declined : OrderStatus.Pending")),
+        (2, "ask, and decline if there's no charge", "nobody tried it", () => WithOtherResponses("""
+            (int)(await http.GetAsync($"charges/{order.Id}")).StatusCode == 404 ? OrderStatus.Declined : OrderStatus.Pending
+            """)),
+        (2, "a failed lookup means no charge", "canceled, but her card was charged", () =>
+            Repaired.Edit("PaymentClient.cs", "HttpStatusCode.NotFound =>", ">= HttpStatusCode.NotFound =>")),
         (3, "an in-process lock", "sold 3", () => WithReservation($"await Gate.One.WaitAsync(); {ReadModifyWrite} Gate.One.Release();")
             .Add("static class Gate { public static readonly SemaphoreSlim One = new(1); }")),
         (3, "a transaction", "sold 3", WithTransaction),
@@ -60,6 +67,19 @@ internal static class WrongFixes
             .Edit("Checkout.cs", "await ReleaseStockAsync(order);", "(await db.Products.SingleAsync(p => p.Id == 1)).Stock = _stock + 1;")
             .Edit("Checkout.cs", "await PayAsync", "_stock = (await db.Products.SingleAsync(p => p.Id == 1)).Stock; await PayAsync")
             .Edit("Checkout.cs", "/// <summary>Takes", "int _stock;\n/// <summary>Takes")),
+        (3, "a decline returns one copy", "had 4 copies and sold 2, but its stock is 1", () =>
+            Repaired.Edit("Checkout.cs", "p.Stock + order.Quantity", "p.Stock + 1")),
+        (3, "any stock is enough", "had 3 copies and sold 4", () =>
+            Repaired.Edit("Checkout.cs", "p.Stock >= order.Quantity", "p.Stock > 0")),
+        (3, "take first, and give back if that was too many", "was turned away", () => WithReservation($"""
+            {ConditionalUpdate.Replace("p.Stock >= order.Quantity", "p.Stock > 0")}
+            var isOverdrawn = isReserved && await db.Products.AnyAsync(p => p.Id == order.ProductId && p.Stock < 0);
+            if (isOverdrawn) {Release}
+            isReserved &= !isOverdrawn;
+            """)),
+        (3, "reserve for every click", "had 5 copies and sold 2, but its stock is 1", () =>
+            WithReservationPerClick(ConditionalUpdate)),
+        (3, "stop when the customer leaves", "no record of her order", () => WithRequestToken(WithReservation(ConditionalUpdate))),
         (4, "refund in a catch block", "no record of her order", () => Broken
             .Edit("PaymentClient.cs", "/// <summary>Charges", """
                 public Task RefundAsync(Order order) => http.PostAsync($"charges/{order.Id}/refund", null);
@@ -74,7 +94,7 @@ internal static class WrongFixes
         (4, "cancel whatever is pending", "status is Declined", () => RecordFirst(Broken, "Give.UpAsync")
             .Add("static class Give { public static async Task<OrderStatus> UpAsync(Order order) => OrderStatus.Declined; }")),
         (4, "cancel what has no charge yet", "status is Declined", WithCancellation),
-        (4, "finish without checking the status", "its stock is 101", () =>
+        (4, "finish without checking the status", "its stock is 102", () =>
             Repaired.Edit("Checkout.cs", " && o.Status == OrderStatus.Pending", "")),
         (4, "give up after ten minutes", "status is Declined", () => Repaired.Edit("PendingOrders.cs", "if (age < RetryWindow)", """
             if (age > TimeSpan.FromMinutes(10)) await checkout.SettleAsync(order, OrderStatus.Declined);
@@ -84,6 +104,39 @@ internal static class WrongFixes
         (4, "no limit on the body", "set it after that", () => Repaired.WithBroken("PaymentSetup.cs")),
         (4, "a job on the real clock", "TimeProvider", () => Repaired
             .Edit("PendingOrders.cs", "return false;", "await Task.Delay(TimeSpan.FromMinutes(10)); return true;")),
+        (4, "ask, and then charge without a key", "charged 2 times", () => Repaired
+            .Edit("PaymentClient.cs", """request.Headers.Add("Idempotency-Key", order.Id.ToString());""", "")
+            .Edit("PaymentSetup.cs", "Handler();", "Handler(o => o.Retry.DisableForUnsafeHttpMethods());")
+            .Edit("PendingOrders.cs", "if (age < RetryWindow)", """
+                if (await payments.ReconcileAsync(order) == OrderStatus.Paid) await checkout.SettleAsync(order, OrderStatus.Paid);
+                else if (age < RetryWindow)
+                """)),
+        (4, "retry an invalid card", "still pending", () =>
+            Repaired.Edit("PaymentClient.cs", "HttpStatusCode.BadRequest => await ReconcileAsync(order),", "")),
+        (4, "one bad order stops the job", "stuck behind another", () =>
+            Repaired.Edit("PendingOrders.cs", """Logger.LogError(error, "Order {OrderId} is still pending", order.Id);""", "throw;")),
+        (4, "the key in the client's default headers", "charged 2 times", () =>
+            Repaired.Edit("PaymentClient.cs", "request.Headers.Add", "http.DefaultRequestHeaders.Add")),
+        (4, "a canceled order keeps its copies", "its stock is 98", () =>
+            Repaired.Edit("Checkout.cs", "status != OrderStatus.Paid", "status == OrderStatus.Declined")),
+        (4, "cancel the order of a customer who leaves", "status is Canceled", () => WithRequestToken(Repaired)
+            .Edit("Checkout.cs", "catch (Exception", """
+                catch (OperationCanceledException e) when (e.InnerException is not TimeoutException)
+                {
+                    await SettleAsync(order, OrderStatus.Canceled);
+                }
+                catch (Exception
+                """)),
+        (4, "a job that claims an order forever", "still pending", () => Repaired
+            .Edit("Order.cs", "public DateTime PlacedAt", "public bool IsClaimed { get; set; } public DateTime PlacedAt")
+            .Edit("PendingOrders.cs", "await FinishAsync(order, services);", """
+                var row = services.GetRequiredService<ShopDb>().Orders.Where(o => o.Id == order.Id);
+                if (await row.Where(o => !o.IsClaimed).ExecuteUpdateAsync(s => s.SetProperty(o => o.IsClaimed, true)) == 0) continue;
+                try { await FinishAsync(order, services); }
+                finally { await row.ExecuteUpdateAsync(s => s.SetProperty(o => o.IsClaimed, false)); }
+                """)),
+        (5, "empty the whole outbox", "never heard of it", () =>
+            WithOutbox().Edit("Outbox.cs", DeleteFromOutbox, "await db.Outbox.ExecuteDeleteAsync();")),
         (5, "publish before saving", "no paid order", () => Broken
             .Edit("Checkout.cs", Publish, "{ }")
             .Edit("Checkout.cs", "db.Orders.Add(order);", $"if (order.Status == OrderStatus.Paid) {Publish} db.Orders.Add(order);")),
@@ -114,6 +167,13 @@ internal static class WrongFixes
                 if (db.Inbox.Local.FindEntry(order.OrderId) is not null) { await db.SaveChangesAsync(); return; }
                 db.Inbox.Add(new InboxEntry(order.OrderId));
                 """)),
+        (6, "remember only the latest order", "should have 60", () => WithInbox().Edit("Fulfillment.cs", "db.Inbox.Add(", """
+            await using var transaction = await db.Database.BeginTransactionAsync();
+            await db.Inbox.Where(entry => entry.OrderId != order.OrderId).ExecuteDeleteAsync();
+            db.Inbox.Add(
+            """).Edit("Fulfillment.cs", "await db.SaveChangesAsync();", "await db.SaveChangesAsync(); await transaction.CommitAsync();")),
+        (7, "a refused connection is permanent", "never shipped", () =>
+            Repaired.Edit("OrderConsumer.cs", "HttpStatusCode.UnprocessableEntity", "HttpStatusCode.UnprocessableEntity or null")),
         (7, "drop what fails", "can't find it", () => Broken.Edit("OrderConsumer.cs", Abandon, "await queue.CompleteAsync(message);")),
         (7, "back off forever", "can't find it", () =>
             Broken.Edit("OrderConsumer.cs", Abandon, "await queue.AbandonAsync(message, TimeSpan.FromMinutes(30));")),
@@ -134,6 +194,23 @@ internal static class WrongFixes
             WithCacheLock().Edit("Bestsellers.cs", "AbsoluteExpirationRelativeToNow", "SlidingExpiration")),
         (8, "cache for an hour", "still doesn't show it", () => Broken.WithRepaired("Bestsellers.cs")
             .Edit("Bestsellers.cs", "FromMinutes(1)", "FromHours(1)")),
+        (8, "share a task that its first visitor can cancel", "Ann left, and Bob", () => WithSharedTask("aborted", "IsFaulted")),
+        (8, "cache an empty list after an error", "still down", () => WithCacheLock().Edit(
+            "Bestsellers.cs", "return await db.Orders.TopProductIds().ToArrayAsync();",
+            "try { return await db.Orders.TopProductIds().ToArrayAsync(); } catch { return []; }")),
+        (8, "an empty list for those who would wait", "Every visitor", () =>
+            WithCacheLock().Edit("Bestsellers.cs", "await Gate.WaitAsync();", "if (!await Gate.WaitAsync(0)) return [];")),
+        (9, "remove again after half a minute", "20 EUR", () => Broken
+            .Edit("ProductCatalog.cs", "HybridCache cache", "HybridCache cache, TimeProvider clock")
+            .Edit("ProductCatalog.cs", Invalidate, $"{Invalidate} await Task.Delay(TimeSpan.FromSeconds(30), clock); {Invalidate}")),
+        (9, "a key that changes only once", "change to 12 EUR", () =>
+            Repaired.Edit("ProductCatalog.cs", "version + 1", "1")),
+        (9, "a lock that an error leaves locked", "still waiting", () =>
+            WithCatalogLock().Edit("ProductCatalog.cs", "finally { _gate.Release(); }", "finally { if (isLoaded) _gate.Release(); }")
+                .Edit("ProductCatalog.cs", "try { return await FindUnlockedAsync(id, default); }", """
+                    var isLoaded = false;
+                    try { var product = await FindUnlockedAsync(id, default); isLoaded = true; return product; }
+                    """)),
         (9, "remove the cache", "too busy", () =>
             Broken.Edit("ProductCatalog.cs", "cache.GetOrCreateAsync(", "cancellationToken);", "LoadAsync(id, cancellationToken);")),
         (9, "write the new price to the cache", "20 EUR", () => Broken.Edit("ProductCatalog.cs", Invalidate, """
@@ -151,7 +228,7 @@ internal static class WrongFixes
         (9, "load from the replica", "20 EUR", () => Broken.WithRepaired("ProductCatalog.cs")
             .Edit("ProductCatalog.cs", "HybridCache cache", "HybridCache cache, IDbContextFactory<ReplicaDb> replica")
             .Edit("ProductCatalog.cs", "databases.CreateDbContextAsync(cancellationToken)", "replica.CreateDbContextAsync()")),
-        (9, "remove by tag", "20 EUR", () => Broken
+        (9, "remove by tag", "with the tag prices", () => Broken
             .Edit("ProductCatalog.cs", "OneMinute, cancellationToken:", "OneMinute, [\"prices\"], cancellationToken:")
             .Edit("ProductCatalog.cs", Invalidate, "await cache.RemoveByTagAsync(\"prices\");")),
         (9, "change the key before the commit", "20 EUR", () => Broken.WithRepaired("ProductCatalog.cs")

@@ -6,6 +6,8 @@ internal enum Ledgers
 {
     None = 0,
     Money = 1,
+
+    /// <summary>Without <see cref="Money"/>, an unfinished order may still hold its copies.</summary>
     Stock = 2,
     Parcels = 4,
     Points = 8,
@@ -17,7 +19,8 @@ internal static class Audit
 {
     /// <summary>
     /// Places a further order on the server that had the trouble, and checks all ledgers for it. The incident's own
-    /// orders are checked only in the given ledgers, because other tickets' bugs can spoil the rest.
+    /// orders are checked only in the given ledgers, because other tickets' bugs can spoil the rest. Their charges
+    /// are always counted.
     /// </summary>
     public static void RequireBooksBalance(this World world, Ledgers ledgers)
     {
@@ -25,16 +28,20 @@ internal static class Audit
         world.Network.HealAll();
         world.KeepOneServer();
         world.SettleUntilNo(() => Discrepancy(world, earlier, ledgers));
-        if (ledgers.HasFlag(Ledgers.Stock))
-            world.RequireNone(StockDiscrepancy(world, earlier, productId: 1, world.InitialStock));
 
         // Zoe buys a book that nobody else does, so her order's effect on the stock is known.
         var zoe = world.Customer("Zoe");
         var further = zoe.NewPurchase() with { ProductId = 3 };
         var response = zoe.Buy(further);
         world.Require(response.Status == 201, $"The trouble is over, but Zoe's order got {response}.");
-        world.SettleUntilNo(() => Discrepancy(world, [further], Ledgers.All) ?? Discrepancy(world, earlier, ledgers));
-        world.RequireNone(StockDiscrepancy(world, [further], further.ProductId, Facts.InitialStock));
+        string? FindAny() => Discrepancy(world, [further], Ledgers.All) ?? Discrepancy(world, earlier, ledgers);
+        world.SettleUntilNo(FindAny);
+
+        // A job can still spoil books that balance now.
+        world.Story.Note("The books balance, and an hour passes.");
+        world.Scheduler.Leap(TimeSpan.FromMinutes(5));
+        world.Scheduler.Leap(TimeSpan.FromMinutes(55));
+        world.SettleUntilNo(FindAny);
     }
 
     private static void SettleUntilNo(this World world, Func<string?> findDiscrepancy)
@@ -45,10 +52,17 @@ internal static class Audit
 
     private static void RequireNone(this World world, string? discrepancy) => world.Require(discrepancy is null, discrepancy!);
 
-    private static string? Discrepancy(World world, List<Purchase> purchases, Ledgers ledgers) => purchases
-        .GroupBy(purchase => purchase.Customer)
-        .Select(orders => Discrepancy(world, orders.Key, orders.ToDictionary(order => order, world.StatusOf), ledgers))
-        .FirstOrDefault(discrepancy => discrepancy is not null);
+    private static string? Discrepancy(World world, List<Purchase> purchases, Ledgers ledgers)
+    {
+        var statuses = purchases.ToDictionary(order => order, world.StatusOf);
+        var ofCustomers = statuses
+            .GroupBy(order => order.Key.Customer)
+            .Select(orders => Discrepancy(world, orders.Key, orders.ToDictionary(), ledgers));
+        var ofProducts = statuses
+            .GroupBy(order => order.Key.ProductId)
+            .Select(orders => StockDiscrepancy(world, orders.Key, orders.ToDictionary(), ledgers));
+        return ofCustomers.Concat(ofProducts).FirstOrDefault(discrepancy => discrepancy is not null);
+    }
 
     private static string? Discrepancy(World world, string name, Dictionary<Purchase, string?> statuses, Ledgers ledgers)
     {
@@ -56,6 +70,8 @@ internal static class Audit
         {
             if (ledgers.HasFlag(Ledgers.Money) && MoneyDiscrepancy(world, order, status) is { } money)
                 return money;
+            if (IsChargedTooOften(world, order))
+                return $"{name} was charged {world.ChargesFor(order)} times.{world.Network.KeyNote(order)}";
             if (ledgers.HasFlag(Ledgers.Parcels) && world.HasShipped(order) != (status == "Paid"))
             {
                 return status == "Paid"
@@ -70,7 +86,10 @@ internal static class Audit
             : null;
     }
 
-    // How often a card was charged is for the tickets to check, because ticket 1's bug can multiply any charge.
+    // Ticket 1's bug charges once per click and once per HTTP retry, so only that ticket can ask for fewer.
+    private static bool IsChargedTooOften(World world, Purchase order) =>
+        world.Network.CountRequestsThatCharged(order.Card) > world.Clicks.Count(click => click.Card == order.Card);
+
     private static string? MoneyDiscrepancy(World world, Purchase order, string? status) =>
         (IsCharged: world.ChargesFor(order) > 0, status) switch
         {
@@ -81,10 +100,20 @@ internal static class Audit
             _ => null,
         };
 
-    private static string? StockDiscrepancy(World world, List<Purchase> purchases, int productId, int initial)
+    private static string? StockDiscrepancy(
+        World world, int productId, Dictionary<Purchase, string?> statuses, Ledgers ledgers)
     {
-        var sold = purchases.Where(order => order.ProductId == productId && world.IsPaid(order)).Sum(order => order.Quantity);
+        if (!ledgers.HasFlag(Ledgers.Stock))
+            return null;
+
+        int CountCopies(string? status) => statuses.Where(order => order.Value == status).Sum(order => order.Key.Quantity);
+        var initial = productId == 1 ? world.InitialStock : Facts.InitialStock;
+        var sold = CountCopies("Paid");
+        var mayBeHeld = ledgers.HasFlag(Ledgers.Money) ? 0 : CountCopies("Pending") + CountCopies(null);
         var stock = world.Stock(productId);
-        return stock == initial - sold ? null : $"The shop had {initial} copies and sold {sold}, but its stock is {stock}.";
+        var missing = initial - sold - stock;
+        return missing >= 0 && missing <= mayBeHeld
+            ? null
+            : $"The shop had {initial} copies and sold {sold}, but its stock is {stock}.";
     }
 }

@@ -8,6 +8,7 @@ namespace Incidents.Harness;
 internal sealed class CommandSteps(World world, Server server) : DbCommandInterceptor, IDbConnectionInterceptor
 {
     private readonly ConditionalWeakTable<DbConnection, Step?> _latest = [];
+    private readonly ConditionalWeakTable<Step, string?> _valuesRead = [];
 
     public override async ValueTask<InterceptionResult<DbDataReader>> ReaderExecutingAsync(
         DbCommand command, CommandEventData eventData, InterceptionResult<DbDataReader> result,
@@ -46,7 +47,8 @@ internal sealed class CommandSteps(World world, Server server) : DbCommandInterc
     public override DbDataReader ReaderExecuted(DbCommand command, CommandExecutedEventData eventData, DbDataReader result)
     {
         var step = StepOf(command.Connection);
-        world.Story.Record(step, hadEffect: step?.Kind == StepKind.Write);
+        var value = step is not null && _valuesRead.TryGetValue(step, out var read) ? read : null;
+        world.Story.Record(step, value, hadEffect: step?.Kind == StepKind.Write);
         return result;
     }
 
@@ -98,8 +100,19 @@ internal sealed class CommandSteps(World world, Server server) : DbCommandInterc
         var (kind, text) = sql.IsWrite ? (StepKind.Write, sql.Text)
             : world.Database.IsReplica(connection) ? (StepKind.ReplicaRead, $"{sql.Text} from the replica")
             : (StepKind.Read, sql.Text);
-        _latest.AddOrUpdate(connection, await world.Steps.BeginAsync(server, kind, text));
+        var step = await world.Steps.BeginAsync(server, kind, text);
+        _latest.AddOrUpdate(connection, step);
         if (server.HasStarted)
             await world.Database.BeforeCommandAsync(command, sql);
+        if (step is { IsRead: true } && sql.Table == "Products" && world.Story.WatchedColumn is { } column)
+            _valuesRead.AddOrUpdate(step, await PreviewAsync(command, column));
+    }
+
+    // A reader can't be rewound, so this runs the query an extra time, in the same turn as the shop's own run.
+    private static async Task<string?> PreviewAsync(DbCommand query, string column)
+    {
+        await using var reader = await query.ExecuteReaderAsync();
+        var hasColumn = Enumerable.Range(0, reader.FieldCount).Select(reader.GetName).Contains(column);
+        return hasColumn && await reader.ReadAsync() ? $"{column} = {reader[column]}" : null;
     }
 }

@@ -20,7 +20,7 @@ internal sealed record Purchase(Guid OrderId, string Customer, string Card)
     public int Euros => Quantity * ProductId switch { 1 => 20, 2 => 12, _ => 15 };
 }
 
-/// <summary>The shop's response. The status is 0 if the server crashed first.</summary>
+/// <summary>The shop's response. The status is 0 if the server crashed or the customer left first.</summary>
 internal sealed record Response(int Status, JsonNode? Body, string? ContentType = null)
 {
     public override string ToString() => Status switch
@@ -42,6 +42,8 @@ internal sealed class Customer(World world, string name)
     // A double click has two responses in flight.
     private readonly ConcurrentDictionary<string, (string Value, DateTimeOffset? Expires)> _cookies = [];
 
+    public string Name => name;
+
     /// <summary>The trace that this browser's requests belong to.</summary>
     public ActivityTraceId Trace { get; } = ActivityTraceId.CreateRandom();
 
@@ -57,6 +59,7 @@ internal sealed class Customer(World world, string name)
     {
         if (!world.Purchases.Contains(purchase))
             world.Purchases.Add(purchase);
+        world.Clicks.Add(purchase);
         return Start(HttpMethod.Post, "/orders", purchase, server);
     }
 
@@ -79,6 +82,13 @@ internal sealed class Customer(World world, string name)
         server ??= world.Server;
         Note($"{name} sends {method} {path} to server {server.Name}.");
         return world.Scheduler.Start(name, () => SendAsync(method, path, body, server));
+    }
+
+    /// <summary>Closes the tab, which cancels the tokens of the requests in flight.</summary>
+    public void Leave()
+    {
+        Note($"{name} CLOSES THE TAB.");
+        _ = world.Scheduler.Start(name, () => world.Connections.CloseAsync(name));
     }
 
     /// <summary>Lets time pass until the response arrives, and fails the test if it doesn't.</summary>
@@ -108,8 +118,12 @@ internal sealed class Customer(World world, string name)
         var cookies = _cookies.Where(cookie => !(cookie.Value.Expires <= Now)).Select(c => $"{c.Key}={c.Value.Value}");
         request.Headers.TryAddWithoutValidation("Cookie", string.Join("; ", cookies));
 
-        var sending = server.Client.SendAsync(request);
-        await Task.WhenAny(sending, server.Crashed);
+        var connection = world.Connections.Open(name);
+        var sending = server.Client.SendAsync(request, connection);
+        await Task.WhenAny(sending, server.Crashed, Task.Delay(Timeout.Infinite, connection));
+        if (connection.IsCancellationRequested)
+            return new(0, null);
+
         var response = server.HasCrashed ? new(0, null) : await ReadAsync(await sending);
         await world.Scheduler.WaitForTurnAsync(name);
         Note($"{name} gets {response}".TrimEnd('.') + '.');

@@ -34,6 +34,7 @@ internal static class Facts
         var response = inspector.Await(inspector.Start(HttpMethod.Put, "/admin/products/1/stock", new { stock }));
         world.Require(response.Status == 204, $"Setting the stock failed with {response}.");
         world.InitialStock = stock;
+        world.Story.WatchedColumn = "Stock";
         world.Story.Note($"The shop has {stock} copies of Dune.");
     }
 

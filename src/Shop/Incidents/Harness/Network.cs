@@ -17,7 +17,7 @@ internal sealed class Network(World world)
 {
     private readonly Dictionary<Service, Func<string, Fault?>> _faults = [];
     private readonly List<string> _keys = [];
-    private readonly ConcurrentQueue<(string Card, string? Key)> _charges = [];
+    private readonly ConcurrentQueue<(Charge Charge, string? Key, HttpRequestMessage Request)> _charges = [];
     private readonly ConcurrentQueue<StalledBody> _stalls = [];
 
     public OutsideServices Outside { get; } = new(world.Scheduler.Clock);
@@ -34,6 +34,13 @@ internal sealed class Network(World world)
             " The requests had different idempotency keys, so the provider took them for separate payments.",
         _ => "",
     };
+
+    /// <summary>Counts a card's charges without the refunded ones, and without a resilience handler's repeats.</summary>
+    public int CountRequestsThatCharged(string card) => _charges
+        .Where(made => made.Charge.Card == card)
+        .Where(made => Outside.Charges.Any(charge => charge.Id == made.Charge.Id && !charge.IsRefunded))
+        .DistinctBy(made => made.Request)
+        .Count();
 
     /// <summary>What to add to a failure if a matching call is still waiting for its body, or else null.</summary>
     public string? StallNote(Func<Step, bool> matches) =>
@@ -91,14 +98,14 @@ internal sealed class Network(World world)
         var charges = Outside.Charges.Count;
         var reply = Outside.Handle(request, body);
         if (Outside.Charges.Count > charges)
-            _charges.Enqueue((Outside.Charges[^1].Card, OutsideServices.IdempotencyKeyOf(request)));
+            _charges.Enqueue((Outside.Charges[^1], OutsideServices.IdempotencyKeyOf(request), request));
         if (reply == OutsideServices.ReusedKey)
             world.Story.AddClue("The provider refused a repeated key, because the request's body had changed.");
         return reply;
     }
 
     private string?[] KeysThatCharged(string card) =>
-        [.. _charges.Where(charge => charge.Card == card).Select(charge => charge.Key)];
+        [.. _charges.Where(made => made.Charge.Card == card).Select(made => made.Key)];
 
     private StalledBody Stall(Server server, Step? call)
     {

@@ -98,6 +98,7 @@ internal sealed class Server : IAsyncDisposable
             services.AddSingleton<TimeProvider>(clock);
             services.AddSingleton<IHostLifetime, NoSignals>();
             CacheClocks.Install(services, clock);
+            new CacheLog(_world, this).Install(services);
             services.PostConfigureAll<HttpStandardResilienceOptions>(options => options.Retry.Randomizer = () => 0.5);
             services.PostConfigureAll<HttpClientFactoryOptions>(options => options.HttpMessageHandlerBuilderActions
                 .Add(builder => builder.PrimaryHandler = _world.Network.HandlerFor(this)));

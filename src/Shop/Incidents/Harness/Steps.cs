@@ -11,6 +11,9 @@ internal enum StepKind
     AfterRead,
     Write,
     Call,
+
+    /// <summary>A use of the memory cache, which the story shows but no test interrupts.</summary>
+    Cache,
 }
 
 /// <summary>One query, commit or HTTP call of the shop's.</summary>
@@ -38,6 +41,9 @@ public enum Mishap
 
     /// <summary>A query or commit fails once, and the server lives on.</summary>
     DatabaseError,
+
+    /// <summary>The customer closes the tab, which cancels the request's token.</summary>
+    Disconnect,
 }
 
 internal sealed class ServerCrashedException() : Exception("This server has crashed.");
@@ -46,7 +52,7 @@ internal sealed class DatabaseException() : DbException("The database failed to 
 
 /// <summary>The gate that all of the shop's I/O passes through, where a test can crash, pause or fail it.</summary>
 /// <param name="trapAt">Which of the matching steps sets off the trap, counting from 1.</param>
-internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
+internal sealed class Steps(Scheduler scheduler, Story story, Connections connections, int trapAt)
 {
     /// <summary>The actor of the test's own requests, which are left out of the story.</summary>
     public const string Inspector = "inspector";
@@ -72,9 +78,8 @@ internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
     /// <summary>Who ran too many steps without waiting for anything, if anyone did.</summary>
     public string? Runaway { get; private set; }
 
-    public void Inject(Mishap mishap, Func<Step, bool> matches) => _trap = mishap == Mishap.DatabaseError
-        ? (step => step.Kind is not (StepKind.Call or StepKind.AfterRead) && matches(step), mishap)
-        : (matches, mishap);
+    public void Inject(Mishap mishap, Func<Step, bool> matches) =>
+        _trap = (step => CanStrike(mishap, step) && matches(step), mishap);
 
     public void PauseBefore(Func<Step, bool> matches) => Inject(Mishap.Pause, matches);
 
@@ -104,6 +109,13 @@ internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
             await Task.Delay(ReadLatency, scheduler.Clock);
         return step;
     }
+
+    private static bool CanStrike(Mishap mishap, Step step) => mishap switch
+    {
+        Mishap.DatabaseError => step.Kind is not (StepKind.Call or StepKind.AfterRead),
+        Mishap.Disconnect => !step.IsByWorker,
+        _ => true,
+    };
 
     private Task AdmitAsync(Step step)
     {
@@ -136,6 +148,9 @@ internal sealed class Steps(Scheduler scheduler, Story story, int trapAt)
             case Mishap.DatabaseError:
                 story.Note($"The database FAILS once, when {step.Who} tries to {step.Text}.");
                 return Task.FromException(new DatabaseException());
+            case Mishap.Disconnect:
+                story.Note($"{step.Actor} CLOSES THE TAB just as the request is about to {step.Text}.");
+                return connections.CloseAsync(step.Actor);
             default:
                 story.Note($"{step.Server.Title} CRASHES just before {step.Who} can {step.Text}.");
                 step.Server.Crash();

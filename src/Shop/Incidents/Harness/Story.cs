@@ -11,6 +11,12 @@ internal sealed class Story(Scheduler scheduler)
     private readonly List<string> _clues = [];
     private readonly HashSet<int> _eventfulTurns = [];
 
+    /// <summary>The column of Products whose value each read shows, if the scenario is about one.</summary>
+    public string? WatchedColumn { get; set; }
+
+    /// <summary>Labels each step with its trace, if the scenario is about traces.</summary>
+    public TraceLabels? Traces { get; set; }
+
     private TimeSpan Now => scheduler.Clock.GetUtcNow() - scheduler.Clock.Start;
 
     public static string FirstLineOf(Exception error) =>
@@ -20,6 +26,13 @@ internal sealed class Story(Scheduler scheduler)
     {
         lock (_lines)
             _lines.Add((Now, text, null));
+    }
+
+    /// <summary>Forgets the lines so far, which only set the scene.</summary>
+    public void Clear()
+    {
+        lock (_lines)
+            _lines.Clear();
     }
 
     /// <summary>Adds a likely cause of a failure, which is shown after the story.</summary>
@@ -37,6 +50,8 @@ internal sealed class Story(Scheduler scheduler)
         lock (_lines)
         {
             var text = $"    {step.Who}: {step.Text}{(outcome is null ? "" : $" -> {outcome}")}";
+            if (Traces is not null)
+                text += $"  [{Traces.DescribeCurrent()}]";
             _lines.Add((Now, text, step.IsByWorker ? scheduler.Turn : null));
             if (hadEffect)
                 _eventfulTurns.Add(scheduler.Turn);

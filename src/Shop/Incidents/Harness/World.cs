@@ -16,7 +16,7 @@ internal sealed class World : IDisposable
         Database = _build.CreateDatabase(hasSeparateReplica);
         Scheduler = new(Database);
         Story = new(Scheduler);
-        Steps = new(Scheduler, Story, trapAt);
+        Steps = new(Scheduler, Story, Connections, trapAt);
         Network = new(this);
     }
 
@@ -29,6 +29,8 @@ internal sealed class World : IDisposable
     public Steps Steps { get; }
 
     public Network Network { get; }
+
+    public Connections Connections { get; } = new();
 
     public Server ServerA => ServerAt(0);
 
@@ -50,6 +52,9 @@ internal sealed class World : IDisposable
 
     /// <summary>Every order that a customer has sent.</summary>
     public List<Purchase> Purchases { get; } = [];
+
+    /// <summary>The same orders, once for each time that they were sent.</summary>
+    public List<Purchase> Clicks { get; } = [];
 
     /// <summary>How many copies of Dune there were before the first order.</summary>
     public int InitialStock { get; set; } = Facts.InitialStock;
