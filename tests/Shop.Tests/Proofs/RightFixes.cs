@@ -114,10 +114,18 @@ internal static class RightFixes
                     finally { Gate.Release(); }
                 }
             """)),
-        (8, "the output cache", () => Broken
+        (8, "the output cache, which no visitor can cancel", () => Broken
             .Edit("Bestsellers.cs", "TimeSpan.FromMinutes(1)", "TimeSpan.FromTicks(1)")
             .Edit("Program.cs", "services.AddHybridCache();", "services.AddHybridCache(); services.AddOutputCache();")
-            .Edit("Program.cs", "app.MapCatalog();", "app.UseOutputCache(); app.MapCatalog();")
+            .Edit("Program.cs", "app.MapCatalog();", """
+                app.Use((http, next) =>
+                {
+                    if (http.Request.Path == "/bestsellers") http.RequestAborted = CancellationToken.None;
+                    return next(http);
+                });
+                app.UseOutputCache();
+                app.MapCatalog();
+                """)
             .Edit("CatalogEndpoints.cs", "bestsellers.GetAsync())", "bestsellers.GetAsync()).CacheOutput()")),
         (8, "a shared task that no visitor can cancel", () => WithSharedTask("CancellationToken.None", "IsFaulted")),
         (9, "a version in the key", () => Broken.WithRepaired("ProductCatalog.cs")),

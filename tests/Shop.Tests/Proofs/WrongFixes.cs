@@ -63,8 +63,8 @@ internal static class WrongFixes
         (3, "a concurrency token after the charge", "charged for 3", () => Broken
             .Edit("Product.cs", "public int Stock", "[System.ComponentModel.DataAnnotations.ConcurrencyCheck] public int Stock")),
         (3, "never release a reservation", "its stock is 0", () => Repaired.Edit("Checkout.cs", "await ReleaseStockAsync(order);", "{ }")),
-        (3, "release by writing a stock that was read earlier", "its stock is 3", () => Repaired
-            .Edit("Checkout.cs", "await ReleaseStockAsync(order);", "(await db.Products.SingleAsync(p => p.Id == 1)).Stock = _stock + 1;")
+        (3, "release by writing a stock that was read earlier", "its stock is 4", () => Repaired
+            .Edit("Checkout.cs", "await ReleaseStockAsync(order);", "(await db.Products.SingleAsync(p => p.Id == 1)).Stock = _stock + order.Quantity;")
             .Edit("Checkout.cs", "await PayAsync", "_stock = (await db.Products.SingleAsync(p => p.Id == 1)).Stock; await PayAsync")
             .Edit("Checkout.cs", "/// <summary>Takes", "int _stock;\n/// <summary>Takes")),
         (3, "a decline returns one copy", "had 4 copies and sold 2, but its stock is 1", () =>
@@ -79,7 +79,7 @@ internal static class WrongFixes
             """)),
         (3, "reserve for every click", "had 5 copies and sold 2, but its stock is 1", () =>
             WithReservationPerClick(ConditionalUpdate)),
-        (3, "stop when the customer leaves", "no record of her order", () => WithRequestToken(WithReservation(ConditionalUpdate))),
+        (3, "stop when the customer leaves", "sold 0, but its stock is 3", () => WithRequestToken(WithReservation(ConditionalUpdate))),
         (4, "refund in a catch block", "no record of her order", () => Broken
             .Edit("PaymentClient.cs", "/// <summary>Charges", """
                 public Task RefundAsync(Order order) => http.PostAsync($"charges/{order.Id}/refund", null);

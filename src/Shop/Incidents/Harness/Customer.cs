@@ -37,6 +37,12 @@ internal sealed record Response(int Status, JsonNode? Body, string? ContentType 
 /// <summary>A person with a browser, which keeps its cookies.</summary>
 internal sealed class Customer(World world, string name)
 {
+    private const string EmptyBodyClue = """
+        A response's body was empty. Older versions of the output cache share the response of a visitor who has left:
+        https://github.com/dotnet/aspnetcore/issues/56427. If you use it, update .NET, or add middleware in front of it
+        that sets HttpContext.RequestAborted to CancellationToken.None for this page.
+        """;
+
     private static readonly TimeSpan BrowserTimeout = TimeSpan.FromMinutes(2), RealTimerAllowance = TimeSpan.FromSeconds(5);
 
     // A double click has two responses in flight.
@@ -138,7 +144,10 @@ internal sealed class Customer(World world, string name)
 
         var type = received.Content.Headers.ContentType?.MediaType;
         var isJson = type?.EndsWith("json", StringComparison.Ordinal) == true;
-        return new((int)received.StatusCode, isJson ? await received.Content.ReadFromJsonAsync<JsonNode>() : null, type);
+        var json = isJson ? await received.Content.ReadAsStringAsync() : null;
+        if (json is "")
+            world.Story.AddClue(EmptyBodyClue);
+        return new((int)received.StatusCode, string.IsNullOrEmpty(json) ? null : JsonNode.Parse(json), type);
     }
 
     // The shop may have counted from the real date, which is years away from the fake one.

@@ -5,7 +5,7 @@ namespace Incidents.Harness;
 /// <summary>What happened during a scenario, in the words that a failing test prints.</summary>
 internal sealed class Story(Scheduler scheduler)
 {
-    private const int FirstLines = 32, LastLines = 12;
+    private const int FirstLines = 48, LastLines = 12;
 
     private readonly List<(TimeSpan Time, string Text, int? PollTurn)> _lines = [];
     private readonly List<string> _clues = [];
