@@ -27,12 +27,13 @@ internal sealed class PickSearch(Func<List<Pick>, PickedRun> play, AttackOptions
     }
 
     /// <summary>Returns the picks that break the design, or null.</summary>
-    public List<Pick>? Find(int maxClicks)
+    /// <param name="maxPairs">How many attacks of two clicks to try, after all those of one.</param>
+    public List<Pick>? Find(int maxPairs = int.MaxValue)
     {
         List<PickedRun> survivors = [play([])];
-        for (var click = 0; click < maxClicks; click++)
+        foreach (var limit in (int[])[int.MaxValue, maxPairs])
         {
-            var attempts = survivors.SelectMany(Extend).ToList();
+            var attempts = survivors.SelectMany(Extend).Take(limit).ToList();
             survivors.Clear();
             foreach (var picks in attempts)
             {
