@@ -94,6 +94,36 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
     }
 
     [Fact]
+    public async Task Sale_Attacked_SurvivesOneCutLinkButNotTwo()
+    {
+        await chapter.RunCellsAsync("sale-attack");
+
+        var oneCut = await chapter.Attack.ClickAsync("from Paris to Tokyo, at 100 ms", "Cut this link");
+        var twoCuts = await oneCut.ClickAsync("from Oslo to Tokyo, at 200 ms", "Cut this link");
+
+        Assert.Equal(("holds", "broken"), (oneCut.Status, twoCuts.Status));
+        Assert.Contains("Oslo passes the news on", oneCut.Text);
+        Assert.Contains("Tokyo still says “1 left”", twoCuts.Text);
+    }
+
+    [Fact]
+    public async Task Sale_WhereClicksDoNotWork_ShowsTheFailureThatTakesTwoFaults()
+    {
+        Assert.Contains("The seat is sold twice", await chapter.RunAsync(chapter.Source("sale-attack")));
+
+        foreach (var (_, pick) in chapter.Attack.Offers)
+            Assert.NotEqual("broken", (await chapter.Attack.AddAsync(pick)).Status);
+    }
+
+    [Fact]
+    public async Task Sale_ThatTurnsEveryBuyerAway_FailsWithoutAFault()
+    {
+        await chapter.RunAsync(chapter.Source("sale-attack").Edit("BuyLocally", "ReadLocal"));
+
+        Assert.Equal("faulty", chapter.Attack.Status);
+    }
+
+    [Fact]
     public async Task Withdraw_AtTheSameInstantOnBothSides_LeavesOneBalance() => Assert.Matches(
         "AP +Ann gets 80 euros, and Bob gets 70 euros +€30\n",
         await chapter.RunAsync(chapter.Source("money-table").Edit("after: 1.", "after: 0.5.")));
@@ -120,7 +150,7 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
     [Fact]
     public async Task Race_ThatSellsTwice_DoesNotBlameAPartition()
     {
-        var healthy = await chapter.RunAsync(chapter.Source("race-lost"));
+        var healthy = await chapter.RunAsync("""DrawRace(RunRace("Paris", 5.Milliseconds, isTokyoCutOff: false))""");
         var cutOff = await chapter.RunAsync("""DrawRace(RunRace("Oslo", 5.Milliseconds, isTokyoCutOff: true))""");
 
         Assert.DoesNotContain("partition", healthy);

@@ -60,6 +60,77 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
         });
         """;
 
+    [Theory]
+    [InlineData("from shop", "Lose it", "unclear", "The shop was lucky")]
+    [InlineData("from shop", "Delay it", "broken", "Ann pays after she's told")]
+    [InlineData("from payment", "Lose it", "broken", "It guesses that she hasn't paid, and it's wrong")]
+    [InlineData("from payment", "Delay it", "broken", "no longer listening")]
+    public async Task Timeout_Attacked_ChargesAnnUnlessTheRequestIsLost(string spot, string fault, string status, string text)
+    {
+        await chapter.RunCellsAsync("timeout-attack");
+
+        var attacked = await chapter.Attack.ClickAsync(spot, fault);
+
+        Assert.Equal(status, attacked.Status);
+        Assert.Contains(text, attacked.Text);
+    }
+
+    [Theory]
+    [InlineData("return PaymentResult.Declined", "return PaymentResult.Paid", "broken", "without paying")]
+    [InlineData("return PaymentResult.Declined", "return await PayEdited(shop, orderId)", "broken", "charged twice")]
+    [InlineData("200.Milliseconds", "10.Seconds", "broken", "“failed” payment")]
+    [InlineData("return PaymentResult.Paid", "return PaymentResult.Unknown", "faulty", "Ann can pay")]
+    [InlineData("return PaymentResult.Declined", "return PaymentResult.Unknown", "unbroken", "It survives")]
+    public async Task Timeout_WithAnEditedCheckout_IsSafeOnlyAsUnknown(string find, string edit, string status, string finding)
+    {
+        var checkout = chapter.Source("naive").Edit("PayNaively", "PayEdited").Edit(find, edit);
+        await chapter.RunAsync($"{checkout}\n{chapter.Source("timeout-attack").Edit("PayNaively", "PayEdited")}");
+
+        var attacked = await chapter.Attack.ShowMeAsync();
+
+        Assert.Equal(status, attacked.Status);
+        Assert.Contains(finding, attacked.Finding);
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task FanOut_WithRarerSlowResponses_SlowsAboutOnePageInTen()
+    {
+        await chapter.RunCellsAsync("bandwidth-link", "tail-run");
+
+        var chart = await chapter.RunAsync(chapter.Source("tail-chart").Edit("0.01", "0.001").Edit("[1, 25, 50, 100]", "[100]"));
+
+        Assert.Matches(@"measured: (8|9|10|11)\.\d% at 100\. theory: .* 9\.5% at 100", chart);
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Eviction_WithATenMinuteTtl_RecoversAsFast()
+    {
+        await chapter.RunCellsAsync("address-book");
+
+        var chart = await chapter.RunAsync(chapter.Source("move-chart").Edit("60.Seconds, evictOnError: true", "600.Seconds, true"));
+
+        Assert.Matches(@"TTL 600 s \+ evict: [^;]*; lowest 0 at 1 s", chart);
+    }
+
+    [Fact]
+    public async Task Parse_WithThePromptsOptions_NamesTheMissingField()
+    {
+        var options = chapter.Source("upgrade-why").Split('`').Single(part => part.Contains("RespectRequired"));
+        var declarations = chapter.Source("rename").Split("string[] messages")[0].Edit("JsonSerializerOptions.Web", options);
+
+        var error = await chapter.RunAsync($$"""
+            {{declarations}}
+            var error = "";
+            try { Parse<OldOrder>("{\"price\":1999}"); }
+            catch (JsonException missing) { error = missing.Message; }
+            error
+            """);
+
+        Assert.Contains("'cents'", error);
+    }
+
     [Fact]
     public async Task Retries_UnderUnstagedFaults_ChargeOnceOnlyWithTheKeyCheck()
     {

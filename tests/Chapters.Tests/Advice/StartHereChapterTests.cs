@@ -1,3 +1,5 @@
+using Chapters.Tests.Controls;
+
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 00's designs, listings and suggested edits do what the text claims.</summary>
@@ -68,15 +70,72 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
     [InlineData(
         "sim.Network.Install(sent => sent.Body is Replicate ? DeliveryDecision.Delay(15.Milliseconds) : null)",
         "sees 1 book")]
-    public async Task FirstFailure_WithASuggestedFault_ShowsWhatBobGets(string fault, string outcome)
+    public async Task Partition_ReplacedByASuggestedFault_ShowsWhatBobGets(string fault, string outcome)
     {
-        await chapter.RunCellsAsync("store-run", "build-shop", "draw-cart");
+        await chapter.RunCellsAsync("store-run", "shared-cart", "draw-cart");
 
-        var picture = await chapter.RunAsync(chapter.Source("first-failure")
+        var picture = await chapter.RunAsync(chapter.Source("heal-run")
             .Edit("""sim.Faults.Partition("left", "right")""", fault));
 
         Assert.Contains(outcome, picture);
     }
+
+    [Fact]
+    public async Task Partition_ADayAfterItHasHealed_StillCostsBobABook()
+    {
+        await chapter.RunCellsAsync("store-run", "draw-cart");
+        await chapter.RunAsync(chapter.Source("shared-cart").Edit("20.Milliseconds", "24.Hours").Edit("10.Seconds", "25.Hours"));
+
+        Assert.Contains("sees 1 book", await chapter.RunAsync(chapter.Source("heal-run")));
+    }
+
+    [Theory]
+    [InlineData("2 books", "Lose it", "broken", "right can't know")]
+    [InlineData("2 books", "Cut this link", "broken", "right can't know")]
+    [InlineData("1 book", "Cut this link", "broken", "right can't know")]
+    [InlineData("1 book", "Lose it", "holds", "The next copy repairs that loss")]
+    public async Task SharedCart_Attacked_IsStaleOnlyWithoutTheLastCopy(string copy, string fault, string status, string text)
+    {
+        await chapter.RunCellsAsync("store-run", "shared-cart", "cart-attack");
+
+        var attacked = await chapter.Attack.ClickAsync($"Replicate({copy})", fault);
+
+        Assert.Equal(status, attacked.Status);
+        Assert.Contains(text, attacked.Text);
+    }
+
+    [Theory]
+    [InlineData("web, after it gets “OK”", "broken", "web saves its new list over Ann's book")]
+    [InlineData("left, after it gets “Write(Dune)”", "holds", "left is durable")]
+    public async Task WebServer_AfterACrash_LosesTheBookOnlyWithItsMemory(string spot, string status, string text)
+    {
+        var start = await AttackWebServerAsync(chapter.Source("web-server"));
+
+        var attacked = await start.ClickAsync(spot, "Crash and restart");
+
+        Assert.Equal(status, attacked.Status);
+        Assert.Contains(text, attacked.Text);
+    }
+
+    [Fact]
+    public async Task WebServer_WithTheAnswer_SurvivesTheSameCrashAndAllOthers()
+    {
+        var won = await (await AttackWebServerAsync(chapter.Source("web-server"))).ShowMeAsync();
+
+        var repaired = await AttackWebServerAsync(WebServerWith(ReaderSession.ListingOf(Notebook, "restart-why")));
+
+        var replayed = await repaired.ReplayAsync(won);
+        Assert.Equal("holds", replayed.Status);
+        Assert.Contains("web gets the cart from the database", replayed.Text);
+        Assert.Equal("unbroken", (await repaired.ShowMeAsync()).Status);
+    }
+
+    [Theory]
+    [InlineData("app.Map((AddBook request) => { });")]
+    [InlineData("""app.Map(string (AddBook request) => throw new UnavailableException("Closed"));""")]
+    [InlineData("""app.Map((AddBook request) => app.Call("left", new Write(request.Title)));""")]
+    public async Task WebServer_ThatKeepsNoCart_FailsWithoutAFault(string body) =>
+        Assert.Equal("faulty", (await AttackWebServerAsync(WebServerWith(body))).Status);
 
     [Theory]
     [InlineData("ReadThenWrite", "Invariant broken: the last book sells twice")]
@@ -133,6 +192,17 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
             .Edit("VersionedPrimary", "NumberingPrimary");
 
         Assert.Contains(primary + "}", chapter.Source("versioned-run"));
+    }
+
+    private static string WebServerWith(string body) =>
+        $"record AddBook(string Title);\nvoid WebServer(Service app)\n{{\n{body}\n}}";
+
+    private async Task<ShownAttack> AttackWebServerAsync(string webServer)
+    {
+        await chapter.RunCellsAsync("store-run", "end-of-a-race");
+        await chapter.RunAsync(webServer);
+        await chapter.RunCellsAsync("restart-attack");
+        return chapter.Attack;
     }
 
     public sealed class Chapter() : ReaderSession(Notebook)

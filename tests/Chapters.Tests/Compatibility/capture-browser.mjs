@@ -67,15 +67,14 @@ async function solveStage() {
 }
 
 async function guess() {
-  await cell("first-failure").locator(".picks").getByText("2 books").click();
-  await cell("heal").locator(".picks").getByText("1 book").click();
+  await cell("heal-run").locator(".picks").getByText("2 books").click();
   await cell("race").locator(".guess .show").click();
-  await cell("restart").locator(".picks").getByText("only Emma").click();
+  await cell("search").locator(".picks").getByText("yes").click();
 }
 
 /** The shared answer needs an added cell, so the link holds both kinds of cell. */
 async function shareAnswer() {
-  await cell("healthy").locator(".add-cell").click();
+  await cell("heal-run").locator(".add-cell").click();
   await page.locator(".added .cm-content:focus").fill(HELPER);
   await edit("ex1-stub", answerWith("IsDrop"));
   await cell("ex1-stub").locator(".share").click();

@@ -80,7 +80,7 @@ async function answer() {
   const options = [
     text().locator("[data-key=q-green] .option").first(),
     text().locator("[data-key=q-arrivals] .option").first(),
-    text().locator("[data-key=healthy-why] .ask button", { hasText: "2 books" }),
+    text().locator("[data-key=heal-predict] .ask button", { hasText: "2 books" }),
   ];
   for (const option of options) {
     const before = readFileSync(answers, "utf8");

@@ -170,8 +170,9 @@ public sealed class ExtensionTests
 
     private static async Task ExpectPictureUnderItsCellAsync(EditorWindow window)
     {
-        var line = await window.ScrollToAsync(window.Line("DrawCart(sim) //"));
-        var picture = window.Text.Locator("img[alt^='Ann saves her cart']");
+        var fold = window.Page.Locator(".input-collapse-container:visible", new() { HasText = "attack the shared cart" });
+        var line = await window.ScrollToAsync(fold);
+        var picture = window.Text.Locator("control-panel", new() { HasText = "Make Bob miss a book" });
         await window.UntilAsync(async () => await picture.IsVisibleAsync()
             && (await picture.BoundingBoxAsync())?.Y - (await line.BoundingBoxAsync())?.Y is > 0 and < 120);
     }
@@ -184,12 +185,12 @@ public sealed class ExtensionTests
         await prediction.GetByRole(AriaRole.Button, new() { Name = "1 book" }).ClickAsync();
 
         var verdict = window.Text.GetByText("Correct.");
-        var picture = window.Text.Locator("diagram-view:has(img[alt^='Bob reads the cart during']) .view");
+        var picture = window.Text.Locator("diagram-view:has(img[alt^='Bob reads the cart after']) .view");
         await ExpectResultInViewAsync(window, picture, verdict);
         await window.UntilAsync(async () => (await verdict.BoundingBoxAsync())?.Y - (await picture.BoundingBoxAsync())?.Y is > 0 and < 600);
-        Assert.DoesNotContain("then open the explanation", await window.Text.Locator("[data-key=first-failure-why]").InnerTextAsync());
-        var saved = await window.SavedAsync(FirstChapter, notebook => TextOf(notebook, "first-failure") != "");
-        Assert.Equal(TextOf(NotebookDocument.Load(Book.PathOf(FirstChapter)), "first-failure"), TextOf(saved, "first-failure"));
+        Assert.DoesNotContain("then open the explanation", await window.Text.Locator("[data-key=heal-why]").InnerTextAsync());
+        var saved = await window.SavedAsync(FirstChapter, notebook => TextOf(notebook, "heal-run") != "");
+        Assert.Equal(TextOf(NotebookDocument.Load(Book.PathOf(FirstChapter)), "heal-run"), TextOf(saved, "heal-run"));
         Assert.Contains("1 book", File.ReadAllText(Path.Combine(server.Workspace, ".answers.json")));
         await PredictAtTheBottomOfAShiftedFrameAsync(window);
         Assert.Single(server.Engines);
@@ -201,15 +202,15 @@ public sealed class ExtensionTests
     private static async Task PredictAtTheBottomOfAShiftedFrameAsync(EditorWindow window)
     {
         await window.CommandAsync("Notebook: Clear All Outputs");
-        await Assertions.Expect(window.Text.Locator("img[alt^='Bob reads the cart during']"))
+        await Assertions.Expect(window.Text.Locator("img[alt^='Bob reads the cart after']"))
             .ToHaveCountAsync(0, new() { Timeout = (float)Patience.Limit.TotalMilliseconds });
-        var prediction = window.Text.Locator(".predict", new() { HasText = "the partition heals" });
-        var guess = await window.ScrollToAsync(prediction.GetByRole(AriaRole.Button, new() { Name = "1 book" }));
+        var prediction = window.Text.Locator(".predict", new() { HasText = "no message is lost" });
+        var guess = await window.ScrollToAsync(prediction.GetByRole(AriaRole.Button, new() { Name = "not always" }));
         await window.MoveToBottomAsync(guess);
         await guess.ClickAsync();
 
-        var panel = window.Text.Locator("control-panel:has(img[alt^='Bob reads the cart after'])");
-        await ExpectResultInViewAsync(window, panel, window.Text.Locator("[data-key=heal-why]").GetByText("Correct."));
+        var picture = window.Text.Locator("diagram-view:has(img[alt^='left ends up with pears']) .view").First;
+        await ExpectResultInViewAsync(window, picture, window.Text.Locator("[data-key=race-why]").GetByText("Correct."));
     }
 
     private static async Task ExpectResultInViewAsync(EditorWindow window, ILocator result, ILocator verdict)
@@ -275,7 +276,7 @@ public sealed class ExtensionTests
         await window.CommandAsync("Focus on Course View");
         // The code command has copied the checkout's progress, so the row may have a tick.
         await window.Row("00 Start here,").ClickAsync();
-        await (await window.ScrollToAsync(window.Line("Simulation BuildShop"))).ClickAsync();
+        await (await window.ScrollToAsync(window.Line("void RunSharedCart"))).ClickAsync();
         await keys.PressAsync("Control+End");
         await keys.TypeAsync("\nnew Simulation(1).");
         await page.Locator(".suggest-widget .monaco-list-row", new() { HasText = "AddNode" }).First.WaitForAsync();

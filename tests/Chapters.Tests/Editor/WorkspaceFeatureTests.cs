@@ -45,7 +45,7 @@ public sealed class WorkspaceFeatureTests
         await window.SavedAsync(FirstChapter, IsEdited);
 
         await window.CommandAsync("Course: Start This Chapter Over");
-        await window.Text.Locator("course-text[data-key=healthy-why] .ask button").First.WaitForAsync(Attached);
+        await window.Text.Locator("course-text[data-key=heal-predict] .ask button").First.WaitForAsync(Attached);
         Assert.Equal(original, File.ReadAllText(path));
         await window.CommandAsync("Course: Undo Starting Over");
         await prediction.WaitForAsync(Attached);
@@ -72,20 +72,19 @@ public sealed class WorkspaceFeatureTests
         await window.TrustAsync();
 
         await window.PressAtAsync("sim.Faults.Partition(", "Shift+Enter");
-        var picture = window.Text.Locator("diagram-view:has(img[alt^='Bob reads the cart during'])");
+        var picture = window.Text.Locator("diagram-view:has(img[alt^='Bob reads the cart after'])");
         await window.UntilAsync(async () => await picture.BoundingBoxAsync() is { Y: > 110 and < 400 });
         await window.PressAtAsync("DrawCart(", "F12", -1);
         await window.Line("Diagram DrawCart").WaitForAsync();
-        await window.PressAtAsync("Simulation BuildShop", "F12", -1);
-        await window.Line("class Simulation").WaitForAsync();
+        await window.PressAtAsync("Diagram DrawCart", "F12", -1);
+        await window.Line("class Diagram").WaitForAsync();
         await window.Page.Keyboard.TypeAsync("x");
         await window.Page.GetByText("read-only editor").First.WaitForAsync(Attached);
 
         await window.OpenFileAsync("01-fallacies.ipynb");
         await (await window.ScrollToAsync(window.Text.Locator(".ask button").First)).ClickAsync();
-        var saved = await window.SavedAsync("01-fallacies.ipynb", notebook => notebook.Cells
-            .SkipWhile(cell => !cell.Metadata.ContainsKey("answer")).Where(cell => cell.Kind == CellKind.Code)
-            .Take(3).Count(cell => !cell.Outputs.IsEmpty) == 2);
+        var saved = await window.SavedAsync("01-fallacies.ipynb",
+            notebook => !notebook.Cells.First(cell => cell.Metadata.ContainsKey("answer")).Outputs.IsEmpty);
         Assert.Single(saved.Cells, cell => cell.Metadata.ContainsKey("answer") && !cell.Outputs.IsEmpty);
     }
 

@@ -25,6 +25,7 @@ public sealed class LiveChapterTests(LiveEngine engine)
         var open = await OpenAsync(Notebook);
         var printing = CellsOf(Notebook).Index().Where(cell => !cell.Item.Outputs.IsEmpty && IsRepeatable(cell.Item) && !Checks(cell.Item))
             .Where(cell => !cell.Item.Source.Contains("Interact(", StringComparison.Ordinal))
+            .Where(cell => !cell.Item.Source.Contains("NetworkAttack.Run(", StringComparison.Ordinal))
             .Select(cell => cell.Index + 1).Take(4).ToList();
         await open.Page.Locator(string.Join(", ", printing.Select(cell => $"#cell-{cell} > .outputs > *")))
             .EvaluateAllAsync<object>("outputs => { window.printed = outputs; }");
