@@ -1,3 +1,5 @@
+using System.ComponentModel;
+
 namespace Fundamentals.Partitioning;
 
 /// <summary>
@@ -10,6 +12,7 @@ namespace Fundamentals.Partitioning;
 /// Vvedenskaya, Dobrushin and Karpelevich, "Queueing System with Selection of the Shortest of Two Queues" (Problems of
 /// Information Transmission 32(1), 1996).
 /// </remarks>
+[EditorBrowsable(EditorBrowsableState.Never)] // Retired, but released chapters link to this file.
 public static class Supermarket
 {
     /// <summary>The number of events per server to run before measuring, because the queues start empty.</summary>
