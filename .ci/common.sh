@@ -53,8 +53,14 @@ includes() { [[ " ${parts[*]} " == *" all "* || " ${parts[*]} " == *" $1 "* ]]; 
 
 # A skipped test fails here, so the tests whose data this machine doesn't have are left out instead.
 find_optional_data() {
-    [ -d ../shared/anchors ] || export FUNDAMENTALS_ANCHORS=${FUNDAMENTALS_ANCHORS:-none}
-    [ "${FUNDAMENTALS_ANCHORS:-}" = none ] || return 0
+    local folder=${FUNDAMENTALS_ANCHORS:-../shared/anchors}
+    if [ -d "$folder" ]; then
+        FUNDAMENTALS_ANCHORS=$(realpath "$folder")
+        export FUNDAMENTALS_ANCHORS
+        return 0
+    fi
+    export FUNDAMENTALS_ANCHORS=${FUNDAMENTALS_ANCHORS:-none}
+    [ "$FUNDAMENTALS_ANCHORS" = none ] || return 0
     left_out="Left out: the comparisons with Porcupine's histories, Elle's histories and spymemcached's ketama table."
     left_out+=" They need the optional test data, which docs/testing.md describes."
 }

@@ -5,7 +5,6 @@ set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-[ ! -d "$root/../shared/anchors" ] || export FUNDAMENTALS_ANCHORS=${FUNDAMENTALS_ANCHORS:-$root/../shared/anchors}
 
 # Usage: measure COMMIT. Prints the seconds.
 measure() (

@@ -13,23 +13,15 @@ internal sealed record RecordedHistory(string Name, double GoMilliseconds, Histo
     /// <summary>Reads all of them, or null where they are absent.</summary>
     public static IReadOnlyList<RecordedHistory>? All()
     {
-        if (Candidates().Select(folder => Path.Combine(folder, "histories")).FirstOrDefault(Directory.Exists) is not { } folder)
+        if (Environment.GetEnvironmentVariable(Variable) is not { Length: > 0 } data)
+            return null;
+        var folder = Path.Combine(data, "histories");
+        if (!Directory.Exists(folder))
             return null;
         return
         [
             .. File.ReadLines(Path.Combine(folder, "verdicts.csv")).Skip(1).Select(line => line.Split(',')).Select(fields =>
                 new RecordedHistory(fields[0], double.Parse(fields[3], CultureInfo.InvariantCulture) / 1000, HistoryText.Parse(File.ReadAllText(Path.Combine(folder, fields[0])), fields[0]))),
         ];
-    }
-
-    private static IEnumerable<string> Candidates()
-    {
-        if (Environment.GetEnvironmentVariable(Variable) is { Length: > 0 } named)
-            yield return named;
-        for (var at = new DirectoryInfo(AppContext.BaseDirectory); at is not null; at = at.Parent)
-        {
-            if (File.Exists(Path.Combine(at.FullName, "Fundamentals.sln")))
-                yield return Path.Combine(at.FullName, "..", "shared", "anchors");
-        }
     }
 }
