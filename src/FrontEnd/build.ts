@@ -36,6 +36,14 @@ const bundles: Record<string, BuildOptions> = {
     external: ["./_framework/dotnet.js", "./Sqlite/connections.js"],
   },
   "vscode/extension/main": { outfile: `${extension}/extension.js`, format: "cjs", platform: "node", external: ["vscode"] },
+  // A reader is asked to trust this one before anything is built, so it stays legible.
+  "vscode/starter/main": {
+    outfile: "../../.vscode/extensions/start/extension.js",
+    format: "cjs",
+    platform: "node",
+    external: ["vscode"],
+    minify: false,
+  },
   "vscode/renderers/chart": { outfile: `${extension}/chart.js` },
   "vscode/renderers/text": { outfile: `${extension}/text.js` },
 };

@@ -7,22 +7,25 @@ public sealed class EditorSetupTests
 {
     private static readonly JsonNode Container = NewContainer.Configuration["customizations"]!["vscode"]!;
 
+    private static JsonNode[] Settings =>
+    [
+        Container["settings"]!,
+        JsonNode.Parse(Read(".vscode/settings.json"))!,
+        JsonNode.Parse(Read("src/Fundamentals.Cli/Workspaces/Templates/workspace-settings.json"))!,
+    ];
+
     [Fact]
     public void Extensions_InTheContainer_AreOursWithJupyterAsAFallback() => Assert.Subset(
         Container["extensions"]!.AsArray().GetValues<string>().ToHashSet(),
         new HashSet<string> { $"/home/{NewContainer.Configuration["remoteUser"]}/course.vsix", "ms-toolsai.jupyter" });
 
     [Fact]
-    public void Settings_InTheContainerCloneAndWorkspace_OpenNotebooksInTheBuiltInEditor()
-    {
-        string[] files =
-            [".vscode/settings.json", "src/Fundamentals.Cli/Workspaces/Templates/workspace-settings.json"];
+    public void Settings_InTheContainerCloneAndWorkspace_OpenNotebooksInTheBuiltInEditor() => Assert.All(Settings, one =>
+        Assert.Equal("jupyter-notebook", (string?)one["workbench.editorAssociations"]?["*.ipynb"]));
 
-        var settings = files.Select(file => JsonNode.Parse(Read(file))!).Append(Container["settings"]!);
-
-        Assert.All(settings, one =>
-            Assert.Equal("jupyter-notebook", (string?)one["workbench.editorAssociations"]?["*.ipynb"]));
-    }
+    [Fact]
+    public void Settings_InTheContainerCloneAndWorkspace_KeepTheCSharpExtensionOutOfCells() => Assert.All(Settings, one =>
+        Assert.Equal("file", (string?)one["dotnet.server.documentSelector"]?.AsArray().Single()!["scheme"]));
 
     [Fact]
     public void Ports_InTheContainer_AreForwardedForTheShopButNotForLabs()

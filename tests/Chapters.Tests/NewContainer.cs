@@ -87,7 +87,7 @@ public class NewContainer : IDisposable
     private async Task CreateAsync()
     {
         Assert.SkipWhen(OperatingSystem.IsWindows(), "The container runs Linux.");
-        await CopyWhatGitKnowsAsync();
+        await WorkingTree.CopyToAsync(Repository);
         CopyNuGetConfiguration();
         if (!_runsSetup)
         {
@@ -107,20 +107,6 @@ public class NewContainer : IDisposable
     {
         _folder.WriteScript("bin/nice", "#!/bin/sh\nexec \"$@\"\n");
         return ("PATH", $"{_folder["bin"]}:{Environment.GetEnvironmentVariable("PATH")}");
-    }
-
-    // A clone has what is committed; this has the same files as they are now.
-    private async Task CopyWhatGitKnowsAsync()
-    {
-        using var list = new ProgramRun("git", ["ls-files", "-z", "--cached", "--others", "--exclude-standard"], Book.Root);
-        var (exitCode, files, error) = await list.EndAsync();
-        Assert.True(exitCode == 0, error);
-        foreach (var file in files.Split('\0', StringSplitOptions.RemoveEmptyEntries).Where(file => File.Exists(Path.Combine(Book.Root, file))))
-        {
-            var copy = _folder[$"repository/{file}"];
-            Directory.CreateDirectory(Path.GetDirectoryName(copy)!);
-            File.Copy(Path.Combine(Book.Root, file), copy);
-        }
     }
 
     // Where packages come from belongs to the machine, not to the home.

@@ -100,6 +100,28 @@ public sealed class WorkspaceTests
     }
 
     [Fact]
+    public void Notebook_ForPolyglot_GainsItsKeysAndLosesOnlyTheSetupNote()
+    {
+        var plain = new WorkspaceFile("02-cap.ipynb", Files["02-cap.ipynb"]);
+
+        var converted = PolyglotNotebook.From(plain);
+
+        var cells = NotebookDocument.Parse(Encoding.UTF8.GetString(converted.Content), plain.Name).Cells;
+        Assert.NotEqual(plain.Fingerprint, converted.Fingerprint);
+        Assert.DoesNotContain("Using VS Code?", cells[0].Source);
+        Assert.All(cells.Zip(Notebook(plain.Name).Cells).Where(pair => pair.First.Kind == CellKind.Code), pair =>
+        {
+            var (metadata, original) = (pair.First.Metadata, pair.Second);
+            Assert.Equal("polyglot-notebook", (string?)metadata["vscode"]!["languageId"]);
+            Assert.Equal("csharp", (string?)metadata["polyglot_notebook"]!["kernelName"]);
+            metadata.Remove("vscode");
+            metadata.Remove("polyglot_notebook");
+            Assert.Equal(original.Metadata.ToJsonString(), metadata.ToJsonString());
+            Assert.Equal((original.Source, original.Outputs.Length), (pair.First.Source, pair.First.Outputs.Length));
+        });
+    }
+
+    [Fact]
     public void Outline_ListsTheWholeCourse_WithHelpForEveryExercise()
     {
         var course = CourseOutline.Of([.. Files.Select(file => new WorkspaceFile(file.Key, file.Value))]);

@@ -31,7 +31,7 @@ internal static class CodeCommand
     private static async Task<int> OpenAsync(string? folder, string? program, CancellationToken cancellationToken)
     {
         var editor = EditorProgram.Find(program, Environment.GetEnvironmentVariable);
-        var (workspace, isNew) = await InitCommand.WriteAsync(folder, cancellationToken);
+        var (workspace, isNew) = await InitCommand.WriteAsync(folder, forPolyglot: false, cancellationToken);
         if (editor is null)
         {
             Console.WriteLine($"\n{EditorProgram.NotFound(workspace)}");
@@ -46,7 +46,7 @@ internal static class CodeCommand
             ? "Opened the tour, which takes about an hour. The Course view also has the full course.\n"
                 + "When you run your first cell, VS Code may ask you to trust the folder."
             : "Opened your course. Continue, in the Course view, takes you to where you left off.");
-        Console.WriteLine(editor.IfCourseViewIsMissing);
+        Console.WriteLine(editor.IfCourseViewIsMissing(workspace));
         return ExitCodes.Success;
     }
 }

@@ -14,20 +14,29 @@ internal static class InitCommand
     public static Command Create()
     {
         var directory = CreateDirectoryArgument();
+        var polyglot = new Option<bool>("--polyglot")
+        {
+            Description = "Prepare the notebooks for the Polyglot Notebooks extension. Pass it for upgrades too.",
+        };
         var command = new DescribedCommand("init", "Writes your own copy of the course, for VS Code or Jupyter.")
         {
             Details = """
                 The notebooks show only the pictures that answer no prediction, and each explanation is folded away.
                 Run it again after an upgrade: it adds new files and refreshes untouched ones, but never overwrites your work.
                 """,
-            Examples = ["init", "init ~/distributed-systems"],
+            Examples = ["init", "init ~/distributed-systems", "init --polyglot"],
         };
         command.Add(directory);
+        command.Add(polyglot);
         command.SetAction(async (arguments, cancellationToken) =>
         {
-            var (workspace, isNew) = await WriteAsync(arguments.GetValue(directory), cancellationToken);
-            if (isNew)
-                ExplainNextSteps(DisplayPath.Of(workspace, Environment.CurrentDirectory));
+            var forPolyglot = arguments.GetValue(polyglot);
+            var (workspace, isNew) = await WriteAsync(arguments.GetValue(directory), forPolyglot, cancellationToken);
+            var shownPath = DisplayPath.Of(workspace, Environment.CurrentDirectory);
+            if (forPolyglot)
+                Console.WriteLine($"\nOpen the folder {shownPath} in VS Code, and choose the kernel .NET Interactive.");
+            else if (isNew)
+                ExplainNextSteps(shownPath);
             return ExitCodes.Success;
         });
         return command;
@@ -50,7 +59,8 @@ internal static class InitCommand
     }
 
     /// <summary>Creates or upgrades a workspace, reports what changed, and returns its full path.</summary>
-    public static async Task<(string Path, bool IsNew)> WriteAsync(string? typed, CancellationToken cancellationToken)
+    public static async Task<(string Path, bool IsNew)> WriteAsync(
+        string? typed, bool forPolyglot, CancellationToken cancellationToken)
     {
         var folder = Environment.CurrentDirectory;
         var course = Repository.Own
@@ -67,7 +77,10 @@ internal static class InitCommand
         string[] progressFolders =
             surrounding is { IsWorkspace: false } ? [surrounding.Notebooks, course.Notebooks] : [course.Notebooks];
         var files = WorkspaceContents.Of(course);
-        var report = new Workspace(target).Update([.. files, .. ExtensionPackage.Of(course, files)], progressFolders, cancellationToken);
+        var extension = ExtensionPackage.Of(course, files);
+        if (forPolyglot)
+            files = [.. files.Select(PolyglotNotebook.From)];
+        var report = new Workspace(target).Update([.. files, .. extension], progressFolders, cancellationToken);
         Console.WriteLine(report.Describe(DisplayPath.Of(target, folder)));
         foreach (var warning in report.Warnings)
             await Console.Error.WriteLineAsync(TerminalText.Line($"warning: {warning}"));

@@ -16,9 +16,10 @@ internal sealed record EditorProgram(string File)
         [("LOCALAPPDATA", $"Programs/{WindowsProgram}"), ("ProgramFiles", WindowsProgram), ("HOME", MacProgram)];
 
     /// <summary>Gets advice for a window in the wrong editor or profile, which the command can't detect.</summary>
-    public string IfCourseViewIsMissing => $"""
+    public string IfCourseViewIsMissing(string workspace) => $"""
         The editor is {File}. To use another one, pass --editor.
-        If it has no Course view, right-click {ExtensionPackage.Name} in its Explorer and choose Install Extension VSIX.
+        If it has no Course view, it may be using another profile.
+        {ExtensionPackage.StepsInEditor(workspace, Repository.Own)}
         """;
 
     /// <summary>Finds the program that the user named, or else a usual one. Returns null if there is none.</summary>
@@ -38,7 +39,7 @@ internal sealed record EditorProgram(string File)
     public static string NotFound(string workspace) => $"""
         VS Code wasn't found on the PATH or in its usual folders.
         If you have it, run this command again with --editor and the path of 'code' in VS Code's bin folder.
-        {ExtensionPackage.ManualSteps(workspace)}
+        {ExtensionPackage.StepsInEditor(workspace, Repository.Own)}
         """;
 
     /// <summary>Installs the workspace's extension, unless the editor already has that version.</summary>
@@ -88,7 +89,7 @@ internal sealed record EditorProgram(string File)
     }
 
     private static UserException Failure(string workspace, string problem) =>
-        new([problem, .. ExtensionPackage.ManualSteps(workspace).Split('\n')]);
+        new([problem, .. ExtensionPackage.StepsInEditor(workspace, Repository.Own).Split('\n')]);
 
     private static string[] Usual(Func<string, string?> readVariable) =>
     [

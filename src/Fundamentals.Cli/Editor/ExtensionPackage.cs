@@ -28,12 +28,18 @@ internal static class ExtensionPackage
     // The same files must give the same package, or init would report a change every time.
     private static readonly DateTimeOffset FileDate = new(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
 
-    /// <summary>Explains how to install the package without the command line.</summary>
-    public static string ManualSteps(string workspace) => $"""
-        To finish by hand:
-          1. Open this folder in VS Code (https://code.visualstudio.com), and trust it: {workspace}
-          2. In its Explorer, right-click {Name} and choose "Install Extension VSIX".
-        """;
+    /// <summary>Explains how to install the package without the command line. Only a clone has the starter.</summary>
+    public static string StepsInEditor(string workspace, Repository? course) => course is { IsCheckout: true }
+        ? $"""
+            To finish in VS Code (https://code.visualstudio.com):
+              1. Open this folder, and trust it: {course.Root}
+              2. Install its recommended extension "Start the course", and press Run All in a notebook.
+            """
+        : $"""
+            To finish in VS Code (https://code.visualstudio.com):
+              1. Open this folder, and trust it: {workspace}
+              2. In its Explorer, right-click {Name} and choose "Install Extension VSIX".
+            """;
 
     /// <summary>Gets the line that VS Code lists for a workspace's package once it's installed.</summary>
     public static string ListedName(string workspace)
@@ -52,6 +58,7 @@ internal static class ExtensionPackage
         var manifest = JsonNode.Parse(files[Manifest])!;
         var version = VersionOf(files.Values);
         manifest["version"] = version;
+        RankKeysFirst(manifest["contributes"]!["keybindings"]!.AsArray());
         files[Manifest] = JsonSerializer.SerializeToUtf8Bytes(manifest);
         return
         [
@@ -82,6 +89,15 @@ internal static class ExtensionPackage
         yield return Json("course.json", CourseOutline.Of(workspace));
         var project = course.IsCheckout ? course.ProjectFile("Fundamentals.Cli") : null;
         yield return Json("programs.json", new { Dotnet = DotnetHost.Path, Tool = program.Location, Project = project });
+    }
+
+    // When two extensions bind a key, VS Code picks the binding that is further down its own list. Jupyter Keymap has
+    // Ctrl+Enter and Shift+Enter in places 16 and 17, so ours follow entries that bind no key.
+    private static void RankKeysFirst(JsonArray bindings)
+    {
+        const int Placeholders = 50;
+        for (var i = 0; i < Placeholders; i++)
+            bindings.Insert(0, new JsonObject { ["command"] = "noop", ["key"] = "" });
     }
 
     private static bool IsEngineFile(string file) => Path.GetExtension(file) is ".dll" or ".json" or ".xml";

@@ -70,6 +70,8 @@ internal static class OutputComparison
 
     private static string? PictureProblem(MimeBundle committed, JsonNode figure) => FigurePicture.In(committed) switch
     {
+        null when !FigurePicture.IsPng(committed.TextOf(MimeBundle.Png) ?? "") =>
+            ", image/png, is damaged or isn't a PNG picture. Publish the notebook to draw it again.",
         null => ", image/png, does not say which figure it shows.",
         var picture when picture.FigureHash != FigurePicture.HashOf(figure) => ", image/png, was drawn from a different figure than the one in the file.",
         { ByteCount: > Verification.MaxPictureBytes and var bytes } => $", image/png, takes {bytes:N0} bytes, more than {Verification.MaxPictureBytes:N0}.",

@@ -19,9 +19,10 @@ internal sealed class LearnerNotebook
     private const string FoldStart = "<details>\n<summary>Run the cell above, then open the explanation</summary>\n\n";
     private const string FoldEnd = "\n\n</details>";
 
-    // The book and the extension hide this class. See also SETUP_NOTE in FrontEnd/vscode/renderers/text.ts.
-    private const string SetupNote = "<span class=\"editor-only\">**Using VS Code?** This notebook needs the course's "
-        + $"extension: in the Explorer, right-click `{ExtensionPackage.Name}` and choose *Install Extension VSIX*.</span>";
+    /// <summary>The book and the extension hide this. See also SETUP_NOTE in FrontEnd/vscode/renderers/text.ts.</summary>
+    public const string SetupNote = "<span class=\"editor-only\">**Using VS Code?** This notebook needs the course's "
+        + "extension. Open your clone's folder, install its recommended extension *Start the course*, and press Run All. "
+        + $"Without a clone, right-click `{ExtensionPackage.Name}` and choose *Install Extension VSIX*.</span>";
 
     private bool _hasAsked;
     private bool _isInAnswer;

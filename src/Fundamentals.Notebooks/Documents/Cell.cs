@@ -98,6 +98,15 @@ public sealed class Cell
         return new Cell(copy, Kind, Source);
     }
 
+    /// <summary>Returns the cell with one entry of its metadata replaced.</summary>
+    internal Cell WithMetadata(string key, JsonNode value)
+    {
+        var (copy, metadata) = (ToJson(), Metadata);
+        metadata[key] = value;
+        copy["metadata"] = metadata;
+        return new Cell(copy, Kind, Source);
+    }
+
     private string? LanguageOf(string product, string name) =>
         ((_json["metadata"] as JsonObject)?[product] as JsonObject)?[name] is JsonValue value && value.TryGetValue<string>(out var language) ? language : null;
 

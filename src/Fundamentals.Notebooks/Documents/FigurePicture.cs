@@ -21,14 +21,19 @@ public sealed record FigurePicture(string Png, string FigureHash, string DrawnBy
 {
     private const string Own = "fundamentals";
 
+    private static ReadOnlySpan<byte> Signature => [0x89, 0x50, 0x4E, 0x47, 0x0D, 0x0A, 0x1A, 0x0A];
+
+    // The last chunk of every PNG: IEND and its checksum.
+    private static ReadOnlySpan<byte> Ending => [0x49, 0x45, 0x4E, 0x44, 0xAE, 0x42, 0x60, 0x82];
+
     /// <summary>Gets how many bytes the picture takes as a file.</summary>
     public int ByteCount => Convert.FromBase64String(Png).Length;
 
-    /// <summary>Finds the picture of a figure in a bundle, or null where it has none that says which figure it shows.</summary>
+    /// <summary>Finds the picture of a figure in a bundle. Returns null if it's missing, damaged or names no figure.</summary>
     public static FigurePicture? In(MimeBundle bundle)
     {
         ArgumentNullException.ThrowIfNull(bundle);
-        if (bundle.TextOf(MimeBundle.Png) is not { } png || !bundle.Metadata.TryGetValue(Own, out var own) || !bundle.Metadata.TryGetValue(MimeBundle.Png, out var size) || !Base64.IsValid(png))
+        if (bundle.TextOf(MimeBundle.Png) is not { } png || !bundle.Metadata.TryGetValue(Own, out var own) || !bundle.Metadata.TryGetValue(MimeBundle.Png, out var size) || !IsPng(png))
             return null;
         return own is JsonObject && own["figure"] is JsonValue hash && own["drawnBy"] is JsonValue drawnBy && size is JsonObject
             ? new FigurePicture(png.Trim(), hash.ToString(), drawnBy.ToString(), Number(size["width"]), Number(size["height"]))
@@ -57,6 +62,13 @@ public sealed record FigurePicture(string Png, string FigureHash, string DrawnBy
     {
         ArgumentNullException.ThrowIfNull(figure);
         return Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(Canonical(figure)!.ToJsonString())));
+    }
+
+    /// <summary>Tells whether base64 text starts and ends as a PNG file does.</summary>
+    internal static bool IsPng(string base64)
+    {
+        ReadOnlySpan<byte> bytes = Base64.IsValid(base64) ? Convert.FromBase64String(base64) : [];
+        return bytes.StartsWith(Signature) && bytes.EndsWith(Ending);
     }
 
     private static JsonNode? Canonical(JsonNode? node) => node switch

@@ -32,6 +32,12 @@ internal sealed class CodeServer : IAsyncDisposable
 
     public string Workspace => _folder["Zoë O'Brien & co"];
 
+    /// <summary>Gets the Marketplace, if the editor is to have one.</summary>
+    public EmptyGallery? Gallery { get; init; }
+
+    /// <summary>Gets the user's <c>files.autoSave</c>. The default is the desktop's.</summary>
+    public string AutoSave { get; init; } = "off";
+
     /// <summary>Gets the IDs of the processes that run this profile's copy of the engine.</summary>
     public IReadOnlyList<int> Engines =>
     [
@@ -47,7 +53,7 @@ internal sealed class CodeServer : IAsyncDisposable
         ("PATH", $"{Path.GetDirectoryName(_program)}:{Environment.GetEnvironmentVariable("PATH")}"),
         ("XDG_CONFIG_HOME", _folder["config"]),
         ("XDG_DATA_HOME", _folder["share"]),
-        ("EXTENSIONS_GALLERY", "{}"),
+        ("EXTENSIONS_GALLERY", Gallery?.Setting ?? "{}"),
     ];
 
     /// <summary>Does what <c>code</c> does, without its builds.</summary>
@@ -61,21 +67,8 @@ internal sealed class CodeServer : IAsyncDisposable
         Assert.True(exitCode == 0, output + error);
     }
 
-    /// <summary>Adds a renderer that draws nothing, under the ID that VS Code ranks first. Call it before installing.</summary>
-    public void AddJupyterStandIn()
-    {
-        const string folder = "extensions/ms-toolsai.jupyter-renderers-1.0.0";
-        _folder.Write($"{folder}/renderer.js", "export const activate = () => ({ renderOutputItem() {} });");
-        _folder.Write($"{folder}/package.json", """
-            {
-              "publisher": "ms-toolsai", "name": "jupyter-renderers", "version": "1.0.0", "engines": { "vscode": "^1.95.0" },
-              "contributes": { "notebookRenderer": [{
-                "id": "stand-in", "displayName": "Stand-in", "entrypoint": "./renderer.js",
-                "mimeTypes": ["application/vnd.plotly.v1+json", "image/png"]
-              }] }
-            }
-            """);
-    }
+    /// <summary>Adds Jupyter's renderers, keymap and a kernel. Call it before installing.</summary>
+    public void AddJupyterStandIn() => JupyterStandIn.AddTo(_folder);
 
     /// <summary>Writes a <c>code</c> command that installs into this profile, and prints what else it's asked to do.</summary>
     public string WriteCodeCommand()
@@ -98,11 +91,10 @@ internal sealed class CodeServer : IAsyncDisposable
             "--session-socket", Path.Combine(Path.GetTempPath(), $"code-server-{_port}.sock"),
         ];
         // The flag alone doesn't stop the built-in extensions from trying to send telemetry.
-        _folder.Write("data/User/settings.json", """
+        _folder.Write("data/User/settings.json", $$"""
             {
               "telemetry.telemetryLevel": "off", "chat.disableAIFeatures": true,
-              // As on the desktop.
-              "files.autoSave": "off", "remote.autoForwardPorts": false
+              "files.autoSave": "{{AutoSave}}", "remote.autoForwardPorts": false
             }
             """);
         _server = new ProgramRun(_program, [.. Profile, .. options], _folder.Path, Variables);

@@ -24,7 +24,7 @@ public sealed class EditorProgramTests : IDisposable
     [Theory]
     [InlineData("exit 0", "didn't install")]
     [InlineData("exit 3", "code 3")]
-    public async Task Install_ThatLeavesAnotherVersion_SaysHowToFinishByHand(string install, string problem)
+    public async Task Install_ThatLeavesAnotherVersion_SaysHowToFinishInTheEditor(string install, string problem)
     {
         var editor = WriteEditor(install);
 
@@ -32,7 +32,7 @@ public sealed class EditorProgramTests : IDisposable
             () => editor.InstallAsync(_folder.Path, TestContext.Current.CancellationToken));
 
         Assert.Contains(problem, failure.Message);
-        Assert.Contains("Install Extension VSIX", failure.Message);
+        Assert.Contains("Start the course", failure.Message);
     }
 
     public void Dispose() => _folder.Dispose();

@@ -35,13 +35,17 @@ public sealed class EditorSearchTests : IDisposable
     }
 
     [Fact]
-    public void NotFound_NamesTheOptionAndTheManualSteps()
+    public void NotFound_NamesTheOptionAndTheStarter()
     {
         var message = EditorProgram.NotFound(_folder.Path);
 
         Assert.Contains("--editor", message);
-        Assert.Contains("Install Extension VSIX", message);
+        Assert.Contains("Start the course", message);
     }
+
+    [Fact]
+    public void StepsInEditor_WithoutAClone_NameThePackage() =>
+        Assert.Contains(ExtensionPackage.Name, ExtensionPackage.StepsInEditor(_folder.Path, new(_folder.Path)));
 
     public void Dispose() => _folder.Dispose();
 

@@ -9,7 +9,10 @@ public sealed class OutputComparisonTests
 {
     private const string Figure = """{"data":[{"y":[1,2]}],"layout":{}}""";
 
-    private static readonly FigurePicture Picture = new(Convert.ToBase64String([1, 2, 3]), FigurePicture.HashOf(JsonNode.Parse(Figure)!), "plotly.js 1", 76, 42);
+    private const string Pixel =
+        "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==";
+
+    private static readonly FigurePicture Picture = new(Pixel, FigurePicture.HashOf(JsonNode.Parse(Figure)!), "plotly.js 1", 76, 42);
 
     [Fact]
     public void FirstDifference_FigureWithItsPicture_IsNone() =>
@@ -28,7 +31,19 @@ public sealed class OutputComparisonTests
     [Fact]
     public void FirstDifference_PictureThatIsTooLarge_IsToldApart() => Assert.Equal(
         "output 1, image/png, takes 150,001 bytes, more than 150,000.",
-        Difference(new ResultOutput((Picture with { Png = Convert.ToBase64String(new byte[150_001]) }).ReplaceHtmlIn(Chart())), new ResultOutput(Chart())));
+        Difference(new ResultOutput((Picture with { Png = PixelPaddedTo(150_001) }).ReplaceHtmlIn(Chart())), new ResultOutput(Chart())));
+
+    public static TheoryData<string> DamagedPictures =>
+        [Convert.ToBase64String(System.Text.Encoding.ASCII.GetBytes(Pixel)), Pixel[..40], "not base64", ""];
+
+    [Theory]
+    [MemberData(nameof(DamagedPictures))]
+    public void FirstDifference_PictureThatIsNotOne_IsToldApart(string png)
+    {
+        var saved = new ResultOutput((Picture with { Png = png }).ReplaceHtmlIn(Chart()));
+
+        Assert.Contains("isn't a PNG", Difference(saved, new ResultOutput(Chart())));
+    }
 
     [Fact]
     public void FirstDifference_PictureWithoutAHash_IsToldApart()
@@ -78,6 +93,12 @@ public sealed class OutputComparisonTests
     {
         Assert.Null(OutputComparison.FirstDifference(Cell([Printed("ann was first")], "varies"), Cell([Printed("bob, by 3 ms")], "varies")));
         Assert.Equal("output 1, printed text, is missing.", OutputComparison.FirstDifference(Cell([], "varies"), Cell([Printed("bob")], "varies")));
+    }
+
+    private static string PixelPaddedTo(int length)
+    {
+        var pixel = Convert.FromBase64String(Pixel);
+        return Convert.ToBase64String([.. pixel, .. new byte[length - (2 * pixel.Length)], .. pixel]);
     }
 
     private static string? Difference(CellOutput committed, CellOutput now) => OutputComparison.FirstDifference(Cell([committed]), Cell([now]));

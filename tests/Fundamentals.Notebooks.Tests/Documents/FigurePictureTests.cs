@@ -8,7 +8,10 @@ public sealed class FigurePictureTests
 {
     private const string Figure = """{"data":[{"y":[0.00001,2]}],"layout":{"title":"a < b"}}""";
 
-    private static readonly FigurePicture Picture = new(Convert.ToBase64String([1, 2, 3]), FigurePicture.HashOf(JsonNode.Parse(Figure)!), "plotly.js 1", 760, 420);
+    private const string Pixel =
+        "iVBORw0KGgoAAAANSUhEUgAAAAEAAAABCAYAAAAfFcSJAAAADUlEQVR42mNkYPhfDwAChwGA60e6kgAAAABJRU5ErkJggg==";
+
+    private static readonly FigurePicture Picture = new(Pixel, FigurePicture.HashOf(JsonNode.Parse(Figure)!), "plotly.js 1", 760, 420);
 
     [Fact]
     public void HashOf_SameFigureWrittenByAnotherClient_IsTheSame() =>
@@ -48,7 +51,8 @@ public sealed class FigurePictureTests
         var read = Assert.IsType<ResultOutput>(outputs[0]).Data;
         Assert.Equal([MimeBundle.Plotly, MimeBundle.Png, MimeBundle.PlainText], read.Data.Keys);
         Assert.Equal(Picture, FigurePicture.In(read));
-        Assert.Equal(3, Picture.ByteCount);
+        Assert.Equal(70, Picture.ByteCount);
+        Assert.Contains($"\"image/png\": \"{Pixel}\"", saved);
         Assert.Null(FigurePicture.In(Assert.IsType<DisplayOutput>(outputs[1]).Data));
     }
 }

@@ -1,10 +1,13 @@
 // Reads a notebook's cells as VS Code presents an .ipynb file.
+import { join } from "node:path";
 import * as vscode from "vscode";
 import type { PredictionAnswer } from "../../contract";
+import { pathWithin } from "../handover";
 import { isError } from "./outputs";
 
 export const NOTEBOOK_TYPE = "jupyter-notebook";
 export const KERNEL_NAME = "fundamentals-csharp";
+const POLYGLOT_KERNEL_NAME = ".net-csharp";
 
 /** docs/writing-a-chapter.md describes these. */
 interface Markers {
@@ -13,6 +16,8 @@ interface Markers {
   answer?: PredictionAnswer;
   guesses?: (string | number)[];
   minutes?: number;
+  /** Written by Polyglot Notebooks, and by `init --polyglot`. */
+  polyglot_notebook?: { kernelName?: string };
 }
 
 interface FileMetadata {
@@ -26,7 +31,17 @@ export const metadataOf = (notebook: vscode.NotebookDocument): FileMetadata =>
   (notebook.metadata.metadata as FileMetadata | undefined) ?? {};
 
 export function isOurs(notebook: vscode.NotebookDocument): boolean {
-  return notebook.uri.scheme === "file" && metadataOf(notebook).kernelspec?.name === KERNEL_NAME;
+  const { kernelspec, course } = metadataOf(notebook);
+  const wasRunInPolyglot = course !== undefined && kernelspec?.name === POLYGLOT_KERNEL_NAME;
+  return notebook.uri.scheme === "file" && (kernelspec?.name === KERNEL_NAME || wasRunInPolyglot);
+}
+
+/** Tells whether a file is one of the clone's notebooks, where the starter leads to the reader's own copy instead. */
+export function isLeftToStarter({ fsPath }: vscode.Uri): boolean {
+  const starter = vscode.extensions.getExtension("fundamentals.start");
+  if (!starter) return false;
+  const clone = join(starter.extensionPath, "..", "..", "..");
+  return pathWithin(join(clone, "notebooks"), fsPath) !== undefined;
 }
 
 export const isCode = (cell: vscode.NotebookCell): boolean => cell.kind === vscode.NotebookCellKind.Code;

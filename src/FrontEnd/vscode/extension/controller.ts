@@ -1,7 +1,8 @@
 // The entry in VS Code's kernel picker.
 import * as vscode from "vscode";
-import { codeCells, isOurs, KERNEL_NAME, metadataOf, NOTEBOOK_TYPE } from "./cells";
+import { codeCells, isLeftToStarter, isOurs, KERNEL_NAME, metadataOf, NOTEBOOK_TYPE } from "./cells";
 import { answerPanels } from "./panels";
+import { POLYGLOT_LANGUAGE, polyglotCSharpCells, warnOfOtherLanguages } from "./polyglot";
 import { runAfterRedraw } from "./reopening";
 import { Runner } from "./runner";
 import type { Session, Sessions } from "./sessions";
@@ -18,18 +19,21 @@ export class Controller implements vscode.Disposable {
     const controller = this.#controller;
     controller.description = "Distributed Systems Fundamentals";
     // A new notebook is Python, and its first run may be what selects us. VS Code would silently skip that cell.
-    controller.supportedLanguages = ["csharp", "python"];
+    controller.supportedLanguages = ["csharp", "python", POLYGLOT_LANGUAGE];
     controller.supportsExecutionOrder = true;
     controller.executeHandler = async (cells, notebook) => {
       if (runAfterRedraw(notebook, cells)) return;
       await this.#converting;
+      await takeOverFromPolyglot(notebook);
+      warnOfOtherLanguages(cells);
       const runnable = cells.filter(({ document }) => document.languageId === "csharp");
       const run = this.#runnerOf(sessions.open(notebook)).run(runnable);
       return cells.length === 1 ? showVerdictAfter(run, cells[0]!) : run;
     };
     controller.interruptHandler = (notebook) => this.#runnerOf(sessions.open(notebook)).interrupt();
     const prefer = (notebook: vscode.NotebookDocument): void => {
-      if (isOurs(notebook)) controller.updateNotebookAffinity(notebook, vscode.NotebookControllerAffinity.Preferred);
+      if (!isOurs(notebook) || isLeftToStarter(notebook.uri)) return;
+      controller.updateNotebookAffinity(notebook, vscode.NotebookControllerAffinity.Preferred);
     };
     vscode.workspace.notebookDocuments.forEach(prefer);
     this.#listeners = vscode.Disposable.from(
@@ -62,11 +66,26 @@ export class Controller implements vscode.Disposable {
 }
 
 async function makeCSharp(notebook: vscode.NotebookDocument): Promise<void> {
+  await nameOurKernel(notebook);
+  await setToCSharp(codeCells(notebook).filter(({ document }) => document.languageId !== "raw"));
+}
+
+// This waits for a run, because Polyglot can't run the converted cells, and a reader may have both extensions.
+async function takeOverFromPolyglot(notebook: vscode.NotebookDocument): Promise<void> {
+  const cells = polyglotCSharpCells(notebook);
+  // Another notebook keeps its kernel's name, by which Polyglot knows to convert it back.
+  if (cells.length > 0 && isOurs(notebook)) await nameOurKernel(notebook);
+  await setToCSharp(cells);
+}
+
+async function nameOurKernel(notebook: vscode.NotebookDocument): Promise<void> {
   const kernelspec = { name: KERNEL_NAME, display_name: "C# (Fundamentals)", language: "C#" };
   const metadata = { ...metadataOf(notebook), kernelspec, language_info: { name: "C#" } };
   const edit = new vscode.WorkspaceEdit();
   edit.set(notebook.uri, [vscode.NotebookEdit.updateNotebookMetadata({ ...notebook.metadata, metadata })]);
   await vscode.workspace.applyEdit(edit);
-  const cells = codeCells(notebook).filter(({ document }) => document.languageId !== "raw");
+}
+
+async function setToCSharp(cells: vscode.NotebookCell[]): Promise<void> {
   for (const { document } of cells) await vscode.languages.setTextDocumentLanguage(document, "csharp");
 }

@@ -1,6 +1,7 @@
 // Prepares one of the course's notebooks when it's opened: folds its scaffolding and selects our kernel.
 import * as vscode from "vscode";
-import { codeCells, headingsOf, isInView, isOurs, markersOf, rangeOf } from "./cells";
+import { takeRequestedNotebook } from "../handover";
+import { codeCells, headingsOf, isInView, isLeftToStarter, isOurs, markersOf, rangeOf } from "./cells";
 import { notebookTabs, redrawOnceTrusted, reopen } from "./reopening";
 import { findWorkspace } from "./workspace";
 
@@ -58,9 +59,12 @@ export function prepareNotebooks(context: vscode.ExtensionContext, controller: s
     void context.workspaceState.update(placeKey(editor.notebook.uri), place);
     read.fire(editor);
   };
-  void welcome(context).then(() => prepare(vscode.window.activeNotebookEditor));
+  const welcomed = welcome(context);
+  void welcomed.then(() => prepare(vscode.window.activeNotebookEditor));
   return vscode.Disposable.from(
     vscode.workspace.onDidGrantWorkspaceTrust(redrawOnceTrusted),
+    // If the workspace is already open, the starter only brings its window to the front.
+    vscode.window.onDidChangeWindowState(({ focused }) => focused && welcomed.then(openRequested)),
     vscode.window.onDidChangeActiveNotebookEditor(prepare),
     vscode.window.onDidChangeActiveNotebookEditor((editor) => editor && remember(editor)),
     vscode.window.onDidChangeNotebookEditorVisibleRanges(({ notebookEditor }) => prepare(notebookEditor)),
@@ -162,7 +166,7 @@ async function fold(editor: vscode.NotebookEditor, resumeAt: Place | undefined):
 // It remembers each notebook's kernel, so a reader who then picks another one keeps it.
 async function selectOnce(context: vscode.ExtensionContext, editor: vscode.NotebookEditor, id: string): Promise<void> {
   const key = `selected ${editor.notebook.uri.toString()}`;
-  if (context.workspaceState.get(key)) return;
+  if (context.workspaceState.get(key) || isLeftToStarter(editor.notebook.uri)) return;
   await executeCommand("notebook.selectKernel", { notebookEditor: editor, id, extension: context.extension.id });
   await context.workspaceState.update(key, true);
 }
@@ -179,6 +183,15 @@ async function welcome(context: vscode.ExtensionContext): Promise<void> {
   if (isFirstTime) await executeCommand("workbench.view.extension.fundamentals");
   else if (!isEditingFile) await executeCommand("fundamentals.course.focus", { preserveFocus: true });
   const halfOpen = notebookTabs().filter(({ tab }) => isFirstTime || tab.input instanceof vscode.TabInputText);
-  if (halfOpen.length > 0) return reopen(halfOpen);
-  if (isFirstTime) await executeCommand("fundamentals.goBack");
+  if (halfOpen.length > 0) await reopen(halfOpen);
+  const wasRequested = await openRequested();
+  if (isFirstTime && !wasRequested && halfOpen.length === 0) await executeCommand("fundamentals.goBack");
+}
+
+/** Opens the notebook that the reader ran in the clone. The clone's own window leaves the request for the next one. */
+async function openRequested(): Promise<boolean> {
+  const folder = vscode.workspace.workspaceFolders?.[0]?.uri.fsPath;
+  const path = folder && takeRequestedNotebook(folder);
+  if (path) await openAt(vscode.Uri.file(path), []);
+  return Boolean(path);
 }

@@ -4,9 +4,8 @@ import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import * as vscode from "vscode";
 import type { Course, Original, Programs } from "../contract";
+import { EDITOR_FOLDER } from "../handover";
 import { isOurs, metadataOf, textOf } from "./cells";
-
-const EDITOR_FOLDER = join(".fundamentals", "editor");
 
 let course: Course | undefined;
 

@@ -1,0 +1,315 @@
+// Generated from src/FrontEnd/vscode/starter/main by `npm run build`.
+
+"use strict";
+var __create = Object.create;
+var __defProp = Object.defineProperty;
+var __getOwnPropDesc = Object.getOwnPropertyDescriptor;
+var __getOwnPropNames = Object.getOwnPropertyNames;
+var __getProtoOf = Object.getPrototypeOf;
+var __hasOwnProp = Object.prototype.hasOwnProperty;
+var __export = (target, all) => {
+  for (var name in all)
+    __defProp(target, name, { get: all[name], enumerable: true });
+};
+var __copyProps = (to, from, except, desc) => {
+  if (from && typeof from === "object" || typeof from === "function") {
+    for (let key of __getOwnPropNames(from))
+      if (!__hasOwnProp.call(to, key) && key !== except)
+        __defProp(to, key, { get: () => from[key], enumerable: !(desc = __getOwnPropDesc(from, key)) || desc.enumerable });
+  }
+  return to;
+};
+var __toESM = (mod, isNodeMode, target) => (target = mod != null ? __create(__getProtoOf(mod)) : {}, __copyProps(
+  // If the importer is in node compatibility mode or this is not an ESM
+  // file that has been converted to a CommonJS file using a Babel-
+  // compatible transform (i.e. "__esModule" has not been set), then set
+  // "default" to the CommonJS "module.exports" for node compatibility.
+  isNodeMode || !mod || !mod.__esModule ? __defProp(target, "default", { value: mod, enumerable: true }) : target,
+  mod
+));
+var __toCommonJS = (mod) => __copyProps(__defProp({}, "__esModule", { value: true }), mod);
+
+// vscode/starter/main.ts
+var main_exports = {};
+__export(main_exports, {
+  activate: () => activate
+});
+module.exports = __toCommonJS(main_exports);
+var import_node_path3 = require("node:path");
+var vscode3 = __toESM(require("vscode"), 1);
+
+// vscode/handover.ts
+var import_node_fs = require("node:fs");
+var import_node_path = require("node:path");
+var EDITOR_FOLDER = (0, import_node_path.join)(".fundamentals", "editor");
+var REQUEST_FILE = (0, import_node_path.join)(EDITOR_FOLDER, "open-next.v1.txt");
+function pathWithin(folder, file) {
+  const path = (0, import_node_path.relative)(folder, file);
+  const isOutside = (0, import_node_path.isAbsolute)(path) || path.split(import_node_path.sep)[0] === "..";
+  return isOutside ? void 0 : path;
+}
+function requestNotebook(workspace3, path) {
+  (0, import_node_fs.writeFileSync)((0, import_node_path.join)(workspace3, REQUEST_FILE), path);
+}
+
+// vscode/starter/building.ts
+var import_node_child_process = require("node:child_process");
+var import_node_readline = require("node:readline");
+var WORKSPACE_FOLDER = "my-course";
+var COMPILE = ["build", "src/Fundamentals.Cli", "-c", "Release", "-nologo", "-tl:off"];
+var WRITE_COPY = ["artifacts/bin/Fundamentals.Cli/Fundamentals.Cli.dll", "init", WORKSPACE_FOLDER];
+var DOWNLOAD_ERROR = /\bNU(1101|1102|1301)\b/;
+var MissingSdkError = class extends Error {
+  constructor() {
+    super("The course needs the .NET 10 SDK, which wasn't found. Install it, close all VS Code windows, then open this folder and press Run again.");
+  }
+};
+async function buildCourse(build) {
+  const sdk = await runDotnet(["--version"], build);
+  if (!sdk.hasSucceeded) throw new MissingSdkError();
+  build.report("Downloading packages and compiling. The first time, this takes a minute or two.");
+  const compilation = await runDotnet(COMPILE, build);
+  if (!compilation.hasSucceeded) throw new Error(explainFailure(compilation.lines));
+  build.report(`Writing your copy to ${WORKSPACE_FOLDER}.`);
+  const copy = await runDotnet(WRITE_COPY, build);
+  if (!copy.hasSucceeded) throw new Error(explainFailure(copy.lines));
+}
+function explainFailure(lines) {
+  if (lines.some((line) => DOWNLOAD_ERROR.test(line))) {
+    return "The course's packages couldn't be downloaded. Check that you can reach nuget.org or your company's mirror, then try again.";
+  }
+  const firstError = lines.find((line) => /\berror\b/.test(line)) ?? lines.findLast((line) => line.trim());
+  const cause = firstError?.replace(/\[[^[]*proj\]$/, "").trim() ?? "dotnet stopped without a message.";
+  return `The course couldn't be set up. Choose Show Log for the details, fix the problem and try again. ${cause}`;
+}
+function stepOf(line) {
+  const project = /^\s+(Fundamentals\S*) -> /.exec(line)?.[1];
+  if (project) return `Compiled ${project}.`;
+  return /^Building the /.test(line) ? line : void 0;
+}
+async function runDotnet(args, build) {
+  const { root, signal, log, report } = build;
+  log(`> dotnet ${args.join(" ")}`);
+  const lines = [];
+  const child = (0, import_node_child_process.spawn)("dotnet", args, { cwd: root, signal, stdio: ["ignore", "pipe", "pipe"], windowsHide: true });
+  for (const input of [child.stdout, child.stderr]) {
+    (0, import_node_readline.createInterface)({ input }).on("line", (line) => {
+      lines.push(line);
+      log(line);
+      const step = stepOf(line);
+      if (step) report(step);
+    });
+  }
+  const hasSucceeded = await new Promise((resolve) => {
+    child.on("close", (code) => resolve(code === 0));
+    child.on("error", (error) => {
+      log(error.message);
+      resolve(false);
+    });
+  });
+  signal.throwIfAborted();
+  return { hasSucceeded, lines };
+}
+
+// vscode/starter/starting.ts
+var import_node_fs2 = require("node:fs");
+var import_node_path2 = require("node:path");
+var vscode = __toESM(require("vscode"), 1);
+var COURSE_EXTENSION = "fundamentals.course";
+var SDK_PAGE = "https://dotnet.microsoft.com/download/dotnet/10.0";
+var GET_SDK = "Get the SDK";
+var TRY_AGAIN = "Try Again";
+var SHOW_LOG = "Show Log";
+var Starter = class {
+  #root;
+  #workspace;
+  #tracked;
+  #log = vscode.window.createOutputChannel("Start the course");
+  #build;
+  #notebook;
+  constructor(root, tracked) {
+    this.#root = root;
+    this.#workspace = (0, import_node_path2.join)(root, WORKSPACE_FOLDER);
+    this.#tracked = tracked;
+  }
+  /** Takes a notebook's path within the workspace. A call during a build only changes the notebook that it opens. */
+  async start(notebook) {
+    this.#notebook = notebook;
+    if (this.#build) return;
+    const build = new AbortController();
+    this.#build = build;
+    try {
+      await this.#prepare(build).finally(() => this.#tracked.revertUnedited());
+      if (this.#notebook) requestNotebook(this.#workspace, this.#notebook);
+      const folder = vscode.Uri.file(this.#workspace);
+      await vscode.commands.executeCommand("vscode.openFolder", folder, { forceReuseWindow: true });
+    } catch (error) {
+      if (!build.signal.aborted) void this.#explain(error);
+    } finally {
+      this.#build = void 0;
+    }
+  }
+  dispose() {
+    this.#build?.abort();
+    this.#log.dispose();
+  }
+  async #prepare(build) {
+    const options = { location: vscode.ProgressLocation.Notification, title: "Starting the course", cancellable: true };
+    await vscode.window.withProgress(options, async (progress, cancellation) => {
+      cancellation.onCancellationRequested(() => build.abort());
+      const report = (message) => progress.report({ message });
+      this.#log.clear();
+      await buildCourse({ root: this.#root, signal: build.signal, report, log: (line) => this.#log.appendLine(line) });
+      report("Installing the course's extension.");
+      await installExtension((0, import_node_path2.join)(this.#workspace, EDITOR_FOLDER));
+      build.signal.throwIfAborted();
+    });
+  }
+  async #explain(error) {
+    this.#log.appendLine(error.message);
+    const remedy = error instanceof MissingSdkError ? GET_SDK : TRY_AGAIN;
+    const choice = await vscode.window.showErrorMessage(error.message, remedy, SHOW_LOG);
+    if (choice === GET_SDK) await vscode.env.openExternal(vscode.Uri.parse(SDK_PAGE));
+    if (choice === TRY_AGAIN) await this.start(this.#notebook);
+    if (choice === SHOW_LOG) this.#log.show();
+  }
+};
+async function installExtension(folder) {
+  const installed = vscode.extensions.getExtension(COURSE_EXTENSION)?.packageJSON;
+  const versionFile = (0, import_node_path2.join)(folder, "version.txt");
+  if ((0, import_node_fs2.existsSync)(versionFile) && (0, import_node_fs2.readFileSync)(versionFile, "utf8") === installed?.version) return;
+  const file = vscode.Uri.file((0, import_node_path2.join)(folder, "course.vsix"));
+  try {
+    await vscode.commands.executeCommand("workbench.extensions.installExtension", file);
+  } catch (cause) {
+    const advice = "If it doesn't allow extensions from files, use the book instead, as the README describes.";
+    throw new Error(`VS Code didn't install the course's extension. ${advice} ${String(cause)}`, { cause });
+  }
+}
+
+// vscode/starter/tracked-notebooks.ts
+var import_node_fs3 = require("node:fs");
+var import_node_util = require("node:util");
+var vscode2 = __toESM(require("vscode"), 1);
+var TrackedNotebooks = class {
+  /** The clone's notebooks whose kernel is the starter. */
+  #guarded = /* @__PURE__ */ new Set();
+  #beforeSave = /* @__PURE__ */ new WeakMap();
+  #listeners = vscode2.Disposable.from(
+    vscode2.workspace.onDidCloseNotebookDocument((notebook) => this.release(notebook)),
+    vscode2.workspace.onWillSaveNotebookDocument(({ notebook }) => this.#remember(notebook)),
+    vscode2.workspace.onDidSaveNotebookDocument((notebook) => this.#restore(notebook))
+  );
+  guard(notebook) {
+    this.#guarded.add(notebook);
+  }
+  release(notebook) {
+    this.#guarded.delete(notebook);
+  }
+  /** Without this, VS Code would ask whether to save a notebook that the reader hasn't edited. */
+  async revertUnedited() {
+    for (const notebook of this.#guarded) {
+      if (!notebook.isDirty || isEdited(notebook, (0, import_node_fs3.readFileSync)(notebook.uri.fsPath))) continue;
+      await vscode2.window.showNotebookDocument(notebook);
+      await vscode2.commands.executeCommand("workbench.action.files.revert");
+    }
+  }
+  dispose() {
+    this.#listeners.dispose();
+  }
+  // An extension can't stop autosave, so this undoes a save that has nothing of the reader's in it.
+  #remember(notebook) {
+    if (this.#guarded.has(notebook)) this.#beforeSave.set(notebook, (0, import_node_fs3.readFileSync)(notebook.uri.fsPath));
+  }
+  #restore(notebook) {
+    const file = this.#beforeSave.get(notebook);
+    this.#beforeSave.delete(notebook);
+    if (file && !isEdited(notebook, file)) (0, import_node_fs3.writeFileSync)(notebook.uri.fsPath, file);
+  }
+};
+function isEdited(notebook, file) {
+  const { cells } = JSON.parse(file.toString());
+  const shown = notebook.getCells().map(({ document, metadata, outputs }) => ({ source: document.getText(), metadata: metadata.metadata, outputs: [...outputs] }));
+  return !(0, import_node_util.isDeepStrictEqual)(shown.map(editableParts), cells.map(editableParts));
+}
+function editableParts({ source, metadata, outputs = [] }) {
+  return {
+    text: [source].flat().join("").replaceAll("\r\n", "\n"),
+    // VS Code adds this key by itself.
+    metadata: { ...metadata, vscode: void 0 },
+    hasOutputs: outputs.length > 0
+  };
+}
+
+// vscode/starter/main.ts
+var NOTEBOOK_TYPE = "jupyter-notebook";
+var KERNEL = "start";
+var NAME = "Start the course";
+var FIRST_MINOR_THAT_KEEPS_A_CHOICE = 100;
+function activate(context) {
+  const root = (0, import_node_path3.join)(context.extensionPath, "..", "..", "..");
+  const tracked = new TrackedNotebooks();
+  const starter = new Starter(root, tracked);
+  const inClone = ({ uri }) => uri.scheme === "file" ? pathWithin((0, import_node_path3.join)(root, "notebooks"), uri.fsPath) : void 0;
+  const inCopy = ({ uri }) => uri.scheme === "file" ? pathWithin((0, import_node_path3.join)(root, WORKSPACE_FOLDER), uri.fsPath) : void 0;
+  const start = (notebook) => void starter.start(notebook && (inClone(notebook) ?? inCopy(notebook)));
+  const controller = vscode3.notebooks.createNotebookController(KERNEL, NOTEBOOK_TYPE, NAME);
+  controller.executeHandler = (_, notebook) => start(notebook);
+  controller.description = "Builds the course and opens your own copy";
+  const needsStarter = (notebook) => {
+    const lacksExtension = vscode3.extensions.getExtension(COURSE_EXTENSION) === void 0;
+    return inClone(notebook) !== void 0 || lacksExtension && inCopy(notebook) !== void 0;
+  };
+  const offerKernel = async (editor) => {
+    if (!editor || !needsStarter(editor.notebook)) return;
+    controller.updateNotebookAffinity(editor.notebook, vscode3.NotebookControllerAffinity.Preferred);
+    await selectUnlessChosen(context, editor);
+  };
+  context.subscriptions.push(
+    starter,
+    tracked,
+    controller,
+    controller.onDidChangeSelectedNotebooks(({ notebook, selected }) => {
+      if (selected && inClone(notebook)) tracked.guard(notebook);
+      else tracked.release(notebook);
+    }),
+    vscode3.commands.registerCommand("fundamentals.start", () => start(vscode3.window.activeNotebookEditor?.notebook)),
+    vscode3.window.onDidChangeActiveNotebookEditor(offerKernel),
+    // An editor becomes active before it has cells, and until then it can't select a kernel.
+    vscode3.window.onDidChangeNotebookEditorVisibleRanges(({ notebookEditor }) => offerKernel(notebookEditor))
+  );
+  void offerKernel(vscode3.window.activeNotebookEditor);
+  void greetOnce(context, () => start(lastNotebook()));
+}
+var offered = /* @__PURE__ */ new WeakSet();
+async function selectUnlessChosen(context, editor) {
+  const [major = 0, minor = 0] = vscode3.version.split(".").map(Number);
+  if (major === 1 && minor < FIRST_MINOR_THAT_KEEPS_A_CHOICE) return;
+  const key = `offered ${editor.notebook.uri.toString()}`;
+  const hasCells = editor.visibleRanges.some((range) => !range.isEmpty);
+  if (!hasCells || offered.has(editor) || context.workspaceState.get(key)) return;
+  offered.add(editor);
+  await otherKernelsStarted(context);
+  if (editor !== vscode3.window.activeNotebookEditor) return void offered.delete(editor);
+  const choice = { id: KERNEL, extension: context.extension.id, skipIfAlreadySelected: true };
+  await vscode3.commands.executeCommand("notebook.selectKernel", choice);
+  await context.workspaceState.update(key, true);
+}
+async function otherKernelsStarted(context) {
+  const others = vscode3.extensions.all.filter(({ id, packageJSON }) => {
+    const { activationEvents = [] } = packageJSON;
+    return id !== context.extension.id && activationEvents.includes(`onNotebook:${NOTEBOOK_TYPE}`);
+  });
+  await Promise.allSettled(others.map(async (extension) => extension.activate()));
+}
+var lastNotebook = () => vscode3.window.activeNotebookEditor?.notebook ?? vscode3.workspace.notebookDocuments.at(-1);
+async function greetOnce(context, start) {
+  if (context.workspaceState.get("greeted")) return;
+  await context.workspaceState.update("greeted", true);
+  const message = "Press Run in any notebook to build the course and open your own copy, or start here.";
+  if (await vscode3.window.showInformationMessage(message, NAME)) start();
+}
+// Annotate the CommonJS export names for ESM import in node:
+0 && (module.exports = {
+  activate
+});

@@ -1,0 +1,87 @@
+// Takes the reader from the clone to their own copy of the course.
+import { existsSync, readFileSync } from "node:fs";
+import { join } from "node:path";
+import * as vscode from "vscode";
+import { EDITOR_FOLDER, requestNotebook } from "../handover";
+import { buildCourse, MissingSdkError, WORKSPACE_FOLDER } from "./building";
+import type { TrackedNotebooks } from "./tracked-notebooks";
+
+export const COURSE_EXTENSION = "fundamentals.course";
+
+const SDK_PAGE = "https://dotnet.microsoft.com/download/dotnet/10.0";
+const GET_SDK = "Get the SDK";
+const TRY_AGAIN = "Try Again";
+const SHOW_LOG = "Show Log";
+
+export class Starter implements vscode.Disposable {
+  readonly #root: string;
+  readonly #workspace: string;
+  readonly #tracked: TrackedNotebooks;
+  readonly #log = vscode.window.createOutputChannel("Start the course");
+  #build: AbortController | undefined;
+  #notebook: string | undefined;
+
+  constructor(root: string, tracked: TrackedNotebooks) {
+    this.#root = root;
+    this.#workspace = join(root, WORKSPACE_FOLDER);
+    this.#tracked = tracked;
+  }
+
+  /** Takes a notebook's path within the workspace. A call during a build only changes the notebook that it opens. */
+  async start(notebook?: string): Promise<void> {
+    this.#notebook = notebook;
+    if (this.#build) return;
+    const build = new AbortController();
+    this.#build = build;
+    try {
+      await this.#prepare(build).finally(() => this.#tracked.revertUnedited());
+      if (this.#notebook) requestNotebook(this.#workspace, this.#notebook);
+      const folder = vscode.Uri.file(this.#workspace);
+      await vscode.commands.executeCommand("vscode.openFolder", folder, { forceReuseWindow: true });
+    } catch (error) {
+      if (!build.signal.aborted) void this.#explain(error as Error);
+    } finally {
+      this.#build = undefined;
+    }
+  }
+
+  dispose(): void {
+    this.#build?.abort();
+    this.#log.dispose();
+  }
+
+  async #prepare(build: AbortController): Promise<void> {
+    const options = { location: vscode.ProgressLocation.Notification, title: "Starting the course", cancellable: true };
+    await vscode.window.withProgress(options, async (progress, cancellation) => {
+      cancellation.onCancellationRequested(() => build.abort());
+      const report = (message: string): void => progress.report({ message });
+      this.#log.clear();
+      await buildCourse({ root: this.#root, signal: build.signal, report, log: (line) => this.#log.appendLine(line) });
+      report("Installing the course's extension.");
+      await installExtension(join(this.#workspace, EDITOR_FOLDER));
+      build.signal.throwIfAborted();
+    });
+  }
+
+  async #explain(error: Error): Promise<void> {
+    this.#log.appendLine(error.message);
+    const remedy = error instanceof MissingSdkError ? GET_SDK : TRY_AGAIN;
+    const choice = await vscode.window.showErrorMessage(error.message, remedy, SHOW_LOG);
+    if (choice === GET_SDK) await vscode.env.openExternal(vscode.Uri.parse(SDK_PAGE));
+    if (choice === TRY_AGAIN) await this.start(this.#notebook);
+    if (choice === SHOW_LOG) this.#log.show();
+  }
+}
+
+async function installExtension(folder: string): Promise<void> {
+  const installed = vscode.extensions.getExtension(COURSE_EXTENSION)?.packageJSON as { version: string } | undefined;
+  const versionFile = join(folder, "version.txt");
+  if (existsSync(versionFile) && readFileSync(versionFile, "utf8") === installed?.version) return;
+  const file = vscode.Uri.file(join(folder, "course.vsix"));
+  try {
+    await vscode.commands.executeCommand("workbench.extensions.installExtension", file);
+  } catch (cause) {
+    const advice = "If it doesn't allow extensions from files, use the book instead, as the README describes.";
+    throw new Error(`VS Code didn't install the course's extension. ${advice} ${String(cause)}`, { cause });
+  }
+}
