@@ -84,7 +84,7 @@ function explainFailure(lines) {
 }
 function stepOf(line) {
   const project = /^\s+(Fundamentals\S*) -> /.exec(line)?.[1];
-  if (project) return `Compiled ${project}.`;
+  if (project) return `Compiled ${project}. The first build takes a minute or two.`;
   return /^Building the /.test(line) ? line : void 0;
 }
 async function runDotnet(args, build) {
