@@ -68,6 +68,7 @@ public sealed class OtherExtensionsTests
     {
         var published = NotebookDocument.Parse(NotebookText.Of(cells), Name)
             .WithMetadata("kernelspec", Book.Load(Book.Tour).Metadata["kernelspec"]!.DeepClone())
+            .WithMetadata("language_info", new JsonObject { ["name"] = "C#" })
             .WithMetadata("mutations", new JsonObject());
         return LearnerNotebook.From(published, Name, new WorkspaceLinks(new Dictionary<string, string>()));
     }
