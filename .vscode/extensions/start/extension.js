@@ -300,7 +300,7 @@ async function otherKernelsStarted(context) {
     const { activationEvents = [] } = packageJSON;
     return id !== context.extension.id && activationEvents.includes(`onNotebook:${NOTEBOOK_TYPE}`);
   });
-  await Promise.allSettled(others.map(async (extension) => extension.activate()));
+  await Promise.allSettled(others.map((extension) => extension.activate()));
 }
 var lastNotebook = () => vscode3.window.activeNotebookEditor?.notebook ?? vscode3.workspace.notebookDocuments.at(-1);
 async function greetOnce(context, start) {

@@ -77,7 +77,7 @@ async function otherKernelsStarted(context: vscode.ExtensionContext): Promise<vo
     const { activationEvents = [] } = packageJSON as { activationEvents?: string[] };
     return id !== context.extension.id && activationEvents.includes(`onNotebook:${NOTEBOOK_TYPE}`);
   });
-  await Promise.allSettled(others.map(async (extension) => extension.activate()));
+  await Promise.allSettled(others.map((extension): Thenable<unknown> => extension.activate()));
 }
 
 const lastNotebook = (): vscode.NotebookDocument | undefined =>
