@@ -40,6 +40,26 @@ public sealed partial class Ticket01
         world.RequireBooksBalance(Ledgers.All);
     });
 
+    [Theory]
+    [InlineData("amex", 2000)]
+    [InlineData("visa", 1500)]
+    public Task A_second_try_with_another_card_or_price_charges_once(string card, int priceCents) => Scenario.Run(world =>
+    {
+        var (ann, maya) = (world.Customer("Ann"), world.Customer("Maya"));
+        var purchase = ann.NewPurchase() with { Card = "visa" };
+        world.Network.Break(Service.Payments, Fault.LosesTheResponse);
+        ann.TryBuy(purchase);
+        world.Network.Heal(Service.Payments);
+
+        maya.Await(maya.Start(HttpMethod.Put, "/admin/products/1/price", new { priceCents }));
+        world.Story.Note($"Ann sends the same order again, with her {card} card.");
+        ann.TryBuy(purchase with { Card = card });
+        world.Settle();
+
+        var charges = world.Network.Outside.Charges.Count(charge => !charge.IsRefunded);
+        world.Require(charges <= 1, $"Ann placed one order and was charged {charges} times.{world.Network.KeyNote(purchase)}");
+    });
+
     [Fact]
     public Task Buying_the_same_book_again_charges_the_card_again() => Scenario.Run(world =>
     {

@@ -3,7 +3,8 @@ namespace Incidents;
 /// <summary>Charged, but there's no order.</summary>
 public sealed partial class Ticket04
 {
-    private const Ledgers Checked = Ledgers.Money | Ledgers.Stock;
+    // After a crash or a database error, the bugs of tickets 5 and 6 can spoil the others.
+    private const Ledgers MoneyAndStock = Ledgers.Money | Ledgers.Stock;
 
     [Theory]
     [InlineData(Mishap.Crash, "visa")]
@@ -18,7 +19,7 @@ public sealed partial class Ticket04
 
         ann.Buy(OrderTwoCopies(ann, card));
 
-        world.RequireBooksBalance(Checked);
+        world.RequireBooksBalance(MoneyAndStock);
     });
 
     [Fact]
@@ -32,7 +33,7 @@ public sealed partial class Ticket04
         world.Steps.Resume();
         ann.TryBuy(purchase);
 
-        world.RequireBooksBalance(Checked);
+        world.RequireBooksBalance(MoneyAndStock);
         var charges = world.ChargesFor(purchase);
         world.Require(charges <= 1, $"Ann was charged {charges} times.{world.Network.KeyNote(purchase)}");
     });
@@ -48,7 +49,7 @@ public sealed partial class Ticket04
             ann.TryBuy(OrderTwoCopies(ann));
             world.Settle();
 
-            world.RequireBooksBalance(Checked);
+            world.RequireBooksBalance(Ledgers.All);
         });
 
     [Fact]
@@ -63,7 +64,7 @@ public sealed partial class Ticket04
             world.Network.Break(Service.Payments, Fault.RefusesConnections);
             world.Skip(TimeSpan.FromHours(25), step: TimeSpan.FromHours(5));
 
-            world.RequireBooksBalance(Checked);
+            world.RequireBooksBalance(Ledgers.All);
         });
 
     // To another server, a checkout that is merely slow looks like one that has crashed.
@@ -83,7 +84,7 @@ public sealed partial class Ticket04
         ann.Await(checkout);
         world.Settle();
 
-        world.RequireBooksBalance(Checked);
+        world.RequireBooksBalance(Ledgers.All);
     });
 
     [Theory]
@@ -97,7 +98,7 @@ public sealed partial class Ticket04
 
         world.Settle(until: () => world.StatusOf(purchase) != "Pending");
 
-        world.RequireBooksBalance(Checked);
+        world.RequireBooksBalance(MoneyAndStock);
     });
 
     // The bad orders come first and last, so it doesn't matter at which end a job starts.
@@ -107,7 +108,7 @@ public sealed partial class Ticket04
         BuyDuringAnOutage(
             world, ("Bob", "invalid"), ("Ann", "visa"), ("Eli", "declined"), ("Cleo", "amex"), ("Finn", "invalid"));
 
-        world.RequireBooksBalance(Checked);
+        world.RequireBooksBalance(Ledgers.All);
     });
 
     [Fact]
@@ -121,7 +122,7 @@ public sealed partial class Ticket04
         world.Skip(TimeSpan.FromMinutes(30), step: TimeSpan.FromSeconds(30), until: IsFinished);
 
         world.Require(IsFinished(), "There's nothing wrong with Ann's order, but it's stuck behind another one.");
-        world.RequireBooksBalance(Checked);
+        world.RequireBooksBalance(Ledgers.All);
     });
 
     private static Purchase OrderTwoCopies(Customer customer, string card = "visa") =>

@@ -13,6 +13,8 @@ public sealed partial class Ticket05
         world.Steps.Inject(mishap, step => step.IsChange);
 
         ann.Buy(ann.NewPurchase());
+        if (world.ServerA.HasCrashed)
+            world.Skip(TimeSpan.FromHours(2), step: TimeSpan.FromHours(2));
         world.Settle();
 
         world.RequireBooksBalance(Ledgers.Parcels | Ledgers.Stock);

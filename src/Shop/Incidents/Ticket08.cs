@@ -66,9 +66,9 @@ public sealed class Ticket08
     });
 
     [Theory]
-    [InlineData("Ann")]
-    [InlineData("Bob")]
-    public Task A_visitor_who_leaves_does_not_affect_the_others(string leaver) => Scenario.Run(world =>
+    [InlineData("Ann", 2)] // Her query may be canceled, and then another visitor has to repeat it.
+    [InlineData("Bob", 1)]
+    public Task A_visitor_who_leaves_does_not_affect_the_others(string leaver, int maxQueries) => Scenario.Run(world =>
     {
         Customer[] visitors = [world.Customer("Ann"), world.Customer("Bob"), world.Customer("Cleo")];
         SellDuneAndRestart(world);
@@ -82,6 +82,8 @@ public sealed class Ticket08
             world.Require(ShowsTheList(visitor.Await(view)), $"{leaver} left, and {visitor.Name} didn't get the list.");
         var nextView = world.Customer("Dana").Get("/bestsellers");
         world.Require(ShowsTheList(nextView), $"{leaver} left, and the next visitor didn't get the list.");
+        var queries = world.Steps.All.Count(step => step is { IsRead: true, IsByWorker: false, Server.Name: "B" });
+        world.Require(queries <= maxQueries, $"{leaver} left, and the expensive query ran {queries} times.");
     });
 
     // With a sale, an empty list can't pass for the real one. The restart empties the cache, whatever fills it.

@@ -75,6 +75,7 @@ public sealed class Ticket09
         foreach (var euros in new[] { 15, 12, 18 })
         {
             ann.Get(Page);
+            world.Wait(TimeSpan.FromSeconds(1));
             maya.Await(StartPriceChange(maya, euros));
             RequireNewPrice(world, maya.Get(Page), euros);
         }

@@ -1,3 +1,5 @@
+using System.Text.Json.Nodes;
+
 namespace Incidents;
 
 /// <summary>"Where is my order?"</summary>
@@ -22,6 +24,21 @@ public sealed class Ticket11
         world.Story.Note("Ann reloads an old tab, which sends her first order again.");
         ann.Buy(first);
         RequireOrders(world, ann.Get("/customers/Ann/orders"), 2);
+    });
+
+    [Fact]
+    public Task A_customer_sees_an_unpaid_order_too() => Scenario.ForEach([Fault.Fails(402), Fault.Fails(503)], (world, fault) =>
+    {
+        var ann = world.Customer("Ann");
+        var purchase = ann.NewPurchase();
+        world.Network.Break(Service.Payments, fault);
+
+        ann.Buy(purchase);
+        var page = ann.Get("/customers/Ann/orders", world.ServerB);
+
+        var status = world.StatusOf(purchase);
+        world.Require(
+            status is null || page.Body is JsonArray { Count: 1 }, $"Ann's order is {status}, but her page doesn't list it.");
     });
 
     [Fact]

@@ -35,6 +35,7 @@ internal static class WrongFixes
                 """)),
         (1, "a new key per call", "different idempotency keys", () => WithKey("Guid.NewGuid().ToString()")),
         (1, "the customer and product as the key", "two separate orders", () => WithKey("order.Customer + order.ProductId")),
+        (1, "the order and its total as the key", "different idempotency keys", () => WithKey("order.Id.ToString() + order.TotalCents")),
         (1, "no retries", "charged 2 times", () => Broken.Edit("PaymentSetup.cs", StandardHandler, ";")),
         (2, "assume that it was paid", "wasn't charged", () => WithOtherResponses("OrderStatus.Paid")),
         (2, "every 4xx is a decline", "nobody tried it", () =>
@@ -127,6 +128,10 @@ internal static class WrongFixes
                 }
                 catch (Exception
                 """)),
+        (4, "only the checkout announces an order", "never heard of it", () => Repaired
+            .Edit("Checkout.cs", "db.Outbox.Add(", "if (_isCheckout) db.Outbox.Add(")
+            .Edit("Checkout.cs", "await ReserveAsync", "_isCheckout = true; await ReserveAsync")
+            .Edit("Checkout.cs", "/// <summary>Takes", "bool _isCheckout;\n/// <summary>Takes")),
         (4, "a job that claims an order forever", "still pending", () => Repaired
             .Edit("Order.cs", "public DateTime PlacedAt", "public bool IsClaimed { get; set; } public DateTime PlacedAt")
             .Edit("PendingOrders.cs", "await FinishAsync(order, services);", """
@@ -198,6 +203,11 @@ internal static class WrongFixes
         (8, "cache an empty list after an error", "still down", () => WithCacheLock().Edit(
             "Bestsellers.cs", "return await db.Orders.TopProductIds().ToArrayAsync();",
             "try { return await db.Orders.TopProductIds().ToArrayAsync(); } catch { return []; }")),
+        (8, "release a lock that was never taken", "Bob left, and the expensive query ran 2 times", () => WithCacheLock()
+            .Edit("CatalogEndpoints.cs", "bestsellers) => bestsellers.GetAsync()", "list, CancellationToken token) => list.GetAsync(token)")
+            .Edit("Bestsellers.cs", "public async Task<int[]?> GetAsync()", "try {", """
+                public async Task<int[]?> GetAsync(CancellationToken token) { try { await Gate.WaitAsync(token);
+                """)),
         (8, "an empty list for those who would wait", "Every visitor", () =>
             WithCacheLock().Edit("Bestsellers.cs", "await Gate.WaitAsync();", "if (!await Gate.WaitAsync(0)) return [];")),
         (9, "remove again after half a minute", "20 EUR", () => Broken
@@ -251,6 +261,8 @@ internal static class WrongFixes
             .Edit("OrderEndpoints.cs", "RecentOrders(http)", """http.Cookies["last"] is { } id ? [id] : []""")),
         (11, "the primary if the list is empty", "doesn't show that", () => Broken.WithRepaired("OrderEndpoints.cs", "OrderHistory.cs")
             .Edit("OrderHistory.cs", "return hasCaughtUp", "return orders.Count > 0")),
+        (11, "a cookie only for a paid order", "doesn't list it", () =>
+            Repaired.Edit("OrderEndpoints.cs", "order.Status != OrderStatus.SoldOut", "order.Status == OrderStatus.Paid")),
         (12, "a parent that isn't marked as remote", "Bob's order is in a different trace", () =>
             Repaired.Edit("OrderConsumer.cs", "ActivityKind.Consumer, parent)", "ActivityKind.Consumer, header)")),
         (12, "capture the trace in the relay", "different trace", () =>
