@@ -22,7 +22,7 @@ public sealed class DiagramViewTests(WrittenBook book)
         await open.Page.Keyboard.PressAsync("End");
         await Expect(ring).ToHaveCountAsync(0);
         await open.Page.Keyboard.PressAsync("ArrowLeft");
-        await Expect(caption).ToContainTextAsync("sees 2 books");
+        await Expect(caption).ToContainTextAsync("left receives “OK” from right");
         Assert.True((await ring.BoundingBoxAsync())!.X > first);
 
         await open.Page.Keyboard.PressAsync("ArrowLeft");
