@@ -1,6 +1,4 @@
-using Fundamentals.Charts.Diagrams;
 using Fundamentals.Exercises.Tests.Repairs;
-using Fundamentals.Faults;
 using Fundamentals.Simulator;
 using Database = System.Action<Fundamentals.Simulator.Service, System.Collections.Generic.List<string>>;
 using JobDesign = (
