@@ -225,7 +225,6 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
         Shop RunFailover<TReplica>(Simulation sim, ShopMonitor monitor, params string[] cutFromEast1)
             where TReplica : ReplicaBase, new()
         {
-            sim.Network.Options = new() { InOrder = true };
             var run = BuildShop<TReplica>(sim, syncFollowers: 1, monitor);
             IDisposable? partition = null;
             if (cutFromEast1 is not [])
@@ -246,12 +245,10 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
                 });
         }
 
-        // The text assumes that an old log never arrives after a newer one, as a late duplicate would.
         string SearchFailovers<TReplica>(Func<ShopMonitor> createMonitor, params string[] cutFromEast1)
             where TReplica : ReplicaBase, new()
         {
-            var search = FaultSearch.Run(
-                sim => { RunFailover<TReplica>(sim, createMonitor(), cutFromEast1); }, without: [FaultKind.Duplicate]);
+            var search = FaultSearch.Run(sim => { RunFailover<TReplica>(sim, createMonitor(), cutFromEast1); });
             return search.Failure ?? "nothing is lost";
         }
         """;
@@ -377,8 +374,21 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
     }
 
     [Fact]
+    public async Task Follower_GivenALateCopyOfAShorterLog_KeepsTheConfirmedOrder() =>
+        Assert.Equal("lamp", await chapter.RunAsync("""
+            var late = new Simulation(seed: 1, latency: 1.Milliseconds, timeout: 200.Milliseconds);
+            var lateShop = BuildShop<LeasedReplica>(late, syncFollowers: 1, new CarefulMonitor());
+            late.At(900.Milliseconds, () => late.Faults.Duplicate("East 1", 150.Milliseconds));
+            late.At(1050.Milliseconds, () => late.Faults.EndAll());
+            late.AddClient("Ann", at: "East 1", 1100.Milliseconds, app => lateShop.PlaceOrder(app, "lamp"));
+            late.At(1200.Milliseconds, () => late.Faults.Crash("East 1"));
+            late.RunFor(7.Seconds);
+            string.Join(", ", lateShop.NewestLog.Intersect(lateShop.Confirmed)).Replace("Ann's ", "")
+            """));
+
+    [Fact]
     public async Task Comparison_InALongerPartition_LosesMoreOnlyWithoutALease() => Assert.Matches(
-        "Asynchronous, 200 lost.*With a lease, 9 lost",
+        "Asynchronous, east, 200 lost.*With a lease, east, 9 lost",
         await chapter.RunAsync(chapter.Source("coast-cut-off").Edit("10], start: 10", "20], start: 20")));
 
     [Fact]
@@ -469,8 +479,8 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
         {
             await RunCellsAsync(
                 "setup", "messages", "monitor-base", "replica-base", "replica", "draw-order", "build-shop", "monitor", "draw-failover",
-                "leased-replica", "lease-picture", "careful-monitor", "count-losses", "lock-service", "set-status",
-                "draw-workers", "unfenced", "fenced", "cart-messages", "cart-node", "merkle-hash");
+                "leased-replica", "lease-picture", "careful-monitor", "count-losses", "draw-losses", "lock-service",
+                "set-status", "draw-workers", "unfenced", "fenced", "cart-messages", "cart-node", "merkle-hash");
             await RunAsync(string.Join('\n', UnstagedFaults.Cell, RandomPartitions, RecommendedSetup, UnstagedRuns));
             await RunAsync(SearchedFailovers);
         }
