@@ -8,7 +8,7 @@ public sealed class ExcerptTests
 {
     private static readonly (string Notebook, string? Cell)[] TestedElsewhere =
     [
-        // SeatSaleTests runs this listing on PostgreSQL, because the shop has no seats.
+        // ContendedRowTests runs this listing on PostgreSQL, because the shop has no seats.
         ("02-cap.ipynb", "race-why"),
 
         // ResilientClientTests runs this listing, because the shop has no retry budget.

@@ -1,3 +1,5 @@
+using Microsoft.Extensions.DependencyInjection;
+
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 01's payment call never reports a charged card as declined.</summary>
@@ -87,9 +89,53 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
         Assert.Equal("Unknown", result);
     }
 
+    // The handler retries three times by default, as chapter 08 says. Its jitter can't use up a total of five minutes.
+    [Fact]
+    public async Task Pay_TwiceAtOnceOnOneClientWithTheStandardHandler_KeepsEachKeyAndIsUnknownAfterATimeout()
+    {
+        var pay = chapter.Source("buy-run")
+            .Edit("Pay(Caller shop", "PayWith(HttpClient http")
+            .Edit("using var http = shop.Http(timeout: 200.Milliseconds);", "");
+
+        // Cells can't reference the handler's library, so the test hands the client over.
+        var create = CreateStandardClient;
+        AppContext.SetData(nameof(CreateStandardClient), create);
+        var result = await chapter.RunAsync($$"""
+            {{pay}}
+
+            var keysSeen = new List<string>();
+            var slowDay = new Simulation(seed: 1);
+            slowDay.AddService("payment", app => app.MapPost("/pay", async request =>
+            {
+                keysSeen.Add(request.Payload["Idempotency-Key"]!);
+                await app.Delay(1.Minutes);
+                return HttpReply.OfText("paid");
+            }));
+            var buyer = slowDay.AddUser("shop", async shop =>
+            {
+                var create = (Func<TimeProvider, HttpMessageHandler, HttpClient>)AppContext.GetData("CreateStandardClient")!;
+                var http = create(shop.Time, new SimulatedHttpHandler(shop, 5.Minutes));
+                return string.Join(' ', await Task.WhenAll(PayWith(http, "order 7"), PayWith(http, "order 8")));
+            });
+            slowDay.RunUntilIdle();
+            $"{buyer.Result}: {string.Join(' ', keysSeen.Order().CountBy(key => key))}"
+            """);
+
+        Assert.Equal("Unknown Unknown: [order 7, 4] [order 8, 4]", result);
+    }
+
     [Fact]
     public async Task PaymentResult_NameUsedBySavedEdits_MeansUnknown() =>
         Assert.Equal("Unknown", await chapter.RunAsync("PaymentResult.TimedOut.ToString()"));
+
+    private static HttpClient CreateStandardClient(TimeProvider clock, HttpMessageHandler network)
+    {
+        var services = new ServiceCollection().AddSingleton(clock);
+        services.AddHttpClient("payment")
+            .ConfigurePrimaryHttpMessageHandler(() => network)
+            .AddStandardResilienceHandler(options => options.TotalRequestTimeout.Timeout = TimeSpan.FromMinutes(5));
+        return services.BuildServiceProvider().GetRequiredService<IHttpClientFactory>().CreateClient("payment");
+    }
 
     public sealed class Chapter() : ReaderSession("01-fallacies.ipynb")
     {

@@ -1,3 +1,4 @@
+using Fundamentals.Book.Pages;
 using Fundamentals.Playground.Clusters;
 using Fundamentals.Playground.Missions;
 using Fundamentals.Playground.Page;
@@ -96,9 +97,21 @@ public sealed class MissionTests
         Assert.True(host.Run(Solution).Mission is { Goals: 1, IsOwn: true });
     }
 
-    [Fact]
-    public void Chapters_OfMissions_Exist() =>
-        Assert.All(Mission.All, mission => Assert.True(File.Exists(Book.PathOf($"{mission.Chapter}.ipynb"))));
+    [Theory]
+    [MemberData(nameof(Missions))]
+    public void Chapter_OfAMission_HasALinkThatOpensIt(string id)
+    {
+        var chapter = $"{Mission.Named(id).Chapter}.ipynb";
+        var plan = new BookPlan(Book.PathOf("book"), Book.Root, []) { Engine = "live", IsEngineBuilding = true };
+        var links = new LinkResolver(plan, "chapter.html", Book.PathOf(chapter));
+        var markdown = new MarkdownHtml(links, new Dictionary<string, string>());
+
+        var html = Book.Load(chapter).Cells
+            .Where(cell => cell.Source.Contains("playground.md", StringComparison.Ordinal))
+            .Select(cell => markdown.Render(cell.Source, cell));
+
+        Assert.Contains($"playground.html#mission={id}", string.Concat(html));
+    }
 
     [Fact]
     public void Guide_HasAHeadingForEveryPreset()
