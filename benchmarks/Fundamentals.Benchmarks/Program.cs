@@ -81,6 +81,9 @@ switch (args)
     case ["live", var chromium, .. var notebooks]:
         await LiveCosts.PrintAsync(chromium, notebooks);
         return;
+    case ["attack", var chromium, var book]:
+        await AttackCosts.PrintAsync(chromium, book);
+        return;
     case ["tour", var chromium]:
         await TourCosts.PrintAsync(chromium);
         return;

@@ -56,7 +56,7 @@ public sealed partial class PredictionTests
 
     private static IEnumerable<(string, Cell, bool)> ReadCells()
     {
-        foreach (var chapter in Book.Chapters.Select(row => row.Data))
+        foreach (var chapter in Book.ChaptersAndTour.Select(row => row.Data))
         {
             var isAsked = false;
             foreach (var cell in CommittedNotebook.Of(chapter).Cells)

@@ -76,12 +76,12 @@ public sealed class WorkspaceTests
     }
 
     [Fact]
-    public void Tour_KeepsOnlyTheOutputsOfFoldedCells()
+    public void Tour_KeepsOnlyTheControlsThatAnswerNoQuestion()
     {
         var kept = Notebook("tour.ipynb").Cells.Where(cell => !cell.Outputs.IsEmpty).ToList();
 
-        Assert.NotEmpty(kept);
-        Assert.All(kept, cell => Assert.True(cell.HasTag("hide-input"), cell.Id));
+        Assert.Contains(kept, cell => cell.Id == "payment");
+        Assert.All(kept, cell => Assert.Contains("Goal: ", cell.Bundles().Single().Text));
     }
 
     [Fact]

@@ -93,7 +93,7 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
         var code = $"{input}\n<div class=\"tools\"></div>\n";
         var answer = (answersQuestion ? Question() : string.Empty) + results;
         return $"""
-            <div class="cell" role="group"{anchor} data-key="{Html.Escape(Key)}" aria-label="{Name}"{Host?.ToAttributes()}>
+            <div class="cell{(IsOutputFirst ? $" {OutputFirstTag}" : string.Empty)}" role="group"{anchor} data-key="{Html.Escape(Key)}" aria-label="{Name}"{Host?.ToAttributes()}>
             {label}
             {(IsOutputFirst ? answer + code : code + answer)}</div>
 

@@ -5,6 +5,7 @@ import { hash } from "../../shared/hash";
 import type { CodeEdited, ControlRequest, ControlResponse, PanelKey } from "../contract";
 import { codeCells, keyOf } from "./cells";
 import type { Runner } from "./runner";
+import { runWithoutScrolling } from "./verdicts";
 
 const NO_KERNEL = "Trust this folder and select the kernel “C# (Course)” to move these controls.";
 const NO_RUN = "The cell couldn't run.";
@@ -26,10 +27,12 @@ export function answerPanels(runnerOf: (notebook: vscode.NotebookDocument) => Ru
     const { id } = request;
     const send = (response: ControlResponse): void => void channel.postMessage(response, editor);
     try {
-      if (!runner) throw new Error(NO_KERNEL);
       const key = request.key ?? findPanel(editor.notebook, request.hash);
       const cell = codeCells(editor.notebook).find((each) => keyOf(each) === key?.[0]);
       if (!key || !cell) throw new Error(NO_RUN);
+      // A control may be the first thing that a reader tries. Running its cell makes VS Code ask for trust.
+      if (!vscode.workspace.isTrusted) void runWithoutScrolling([cell], editor.notebook.uri);
+      if (!runner) throw new Error(NO_KERNEL);
       const state = await runner.move(cell, key[1], request.positions);
       if (state) return send({ id, type: "moved", state });
       send({ id, type: "running", key });

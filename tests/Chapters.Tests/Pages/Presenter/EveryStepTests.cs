@@ -21,10 +21,8 @@ public sealed partial class EveryStepTests(WrittenBook book)
           const isHelper = (each) => each.matches('[data-key="setup"] > *, .cell:not(:has(> .outputs > *)) > details');
           const unseen = new Set(content.filter((each) => !isHelper(each)));
           const answers = all(".change ~ details[open]");
-          const asksRoom = (each) => each.matches(".prose:has(> h2) > p") && each.textContent.endsWith("?")
-            && location.pathname.endsWith("tour.html");
           const isEssential = (each) => each.matches(".change, .rule p") || /^Fallacy:/.test(each.textContent);
-          const unshown = new Set([...content.filter((each) => isEssential(each) || asksRoom(each)), ...answers]);
+          const unshown = new Set([...content.filter(isEssential), ...answers]);
           const press = (key) =>
             article.dispatchEvent(new KeyboardEvent("keydown", { key, bubbles: true, cancelable: true }));
           const readNotes = () => {
@@ -46,7 +44,7 @@ public sealed partial class EveryStepTests(WrittenBook book)
             const isNewPrompt = visible(".change").some((each) => unshown.has(each));
             if (isNewPrompt && visible(".prose > details > p").length) report("answers its own prompt");
             [...shown, ...visible("details")].forEach((each) => unshown.delete(each));
-            if (visible(".timer").length && !visible(".exercise .prose > :is(p, ul)").length) report("times no task");
+            if (visible(".timer").length && !visible(".exercise .prose > :is(p, ul), .change").length) report("times no task");
             if (visible(".out-html diagram-view, .report .run-log").length) report("buries a diagram in a report");
             const [poll] = unvoted;
             if (poll && [...shown, ...noted].some((each) => follows(poll, each))) report("shows what follows an open vote");

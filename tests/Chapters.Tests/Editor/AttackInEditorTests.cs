@@ -1,0 +1,40 @@
+using System.Text.Json.Nodes;
+using Chapters.Tests.Controls;
+using Fundamentals.Notebooks.Documents;
+
+namespace Chapters.Tests.Editor;
+
+[Trait("Runs", "InFull")]
+public sealed class AttackInEditorTests
+{
+    private const string Name = "attack.ipynb";
+
+    [Fact]
+    public async Task Attack_ClickedAndThenFixed_KeepsItsFaultsAndFollowsTheReadersRole()
+    {
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        await WriteNotebookAsync(Path.Combine(server.Workspace, Name));
+        var window = await server.OpenAsync(Name);
+        await window.TrustAsync(direction: -1, waitsForFolding: false);
+
+        await AttackedPayment.BreakAndFixAsync(window.Text.Locator("control-panel"), async code =>
+        {
+            await window.LeaveOutputAsync(window.Line("void Charge"));
+            await window.RunInsteadAsync(window.Line("void Charge"), code);
+            await window.SavedAsync(Name, notebook => notebook.Cells[1].Source == code);
+        });
+    }
+
+    private static async Task WriteNotebookAsync(string path)
+    {
+        var attack = NotebookText.Code(AttackedPayment.Attack, "hide-input");
+        attack["metadata"]!["jupyter"] = new JsonObject { ["source_hidden"] = true };
+        var cells = NotebookText.Of(NotebookText.Code("#!import \"setup.csx\""), NotebookText.Code(AttackedPayment.Design), attack);
+        var notebook = NotebookDocument.Parse(cells, path)
+            .WithMetadata("kernelspec", Book.Load(Book.Tour).Metadata["kernelspec"]!.DeepClone())
+            .WithMetadata("mutations", new JsonObject());
+        var run = await NotebookRunner.RunAsync(notebook, new(), TestContext.Current.CancellationToken);
+        run.Document.Save(path);
+    }
+}

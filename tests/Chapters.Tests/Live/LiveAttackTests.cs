@@ -1,0 +1,43 @@
+using Chapters.Tests.Controls;
+using Chapters.Tests.Pages;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace Chapters.Tests.Live;
+
+[Collection(LiveEngine.Collection)]
+[Trait("Runs", "InCi")]
+public sealed class LiveAttackTests(LiveEngine engine)
+{
+    [Fact]
+    public async Task Attack_ClickedAndThenFixed_KeepsItsFaultsAndFollowsTheReadersRole()
+    {
+        var open = await engine.OpenFrozenAsync("00-start-here");
+        var cells = open.Page.Locator(".cell[data-key]:has(> .code)");
+        var design = cells.Nth(1);
+        var attack = cells.Nth(2);
+        await design.Locator(".edit").ClickAsync();
+        await attack.Locator(".edit").ClickAsync();
+        await design.Locator(".cm-content").FillAsync(AttackedPayment.Design);
+        await RunAsync(attack, AttackedPayment.Attack);
+        var panel = attack.Locator(".outputs > control-panel");
+
+        await AttackedPayment.BreakAndFixAsync(panel, code => RunAsync(design, code));
+
+        await RunAsync(attack, "A mistake in the attack's own cell.");
+        await attack.Locator(".error").WaitForAsync();
+        await RunAsync(attack, AttackedPayment.Attack);
+        await Expect(panel.Locator(".chip")).ToHaveCountAsync(2);
+        await panel.GetByRole(AriaRole.Button, new() { Name = "Copy as C#" }).ClickAsync();
+        await Expect(panel.Locator(".menu pre")).ToContainTextAsync("sim.Never(\"Ann pays twice\", () => ledger.Count > 1);");
+        Assert.Empty(await Axe.ComplaintsAsync(open, "attack"));
+        Assert.Empty(open.Problems);
+    }
+
+    private static async Task RunAsync(ILocator cell, string code)
+    {
+        await cell.Locator(".cm-content").FillAsync(code);
+        await cell.Locator(".run").ClickAsync();
+        await cell.Locator(".run:not(.stop)").WaitForAsync();
+    }
+}
