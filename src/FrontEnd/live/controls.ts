@@ -20,6 +20,8 @@ export function addRunControls(notebook: Notebook, runner: Runner, verdicts: Ver
   // A folded cell can fail out of sight, when it runs because another cell depends on it.
   notebook.on("result", (cell, { ok, unsupported }) => {
     if (!ok && !unsupported) openAround(cell.codeBlock);
+    // A result above its code is out of sight while the reader edits.
+    if (cell.isQueued && cell.root.matches(".output-first")) cell.outputs.scrollIntoView({ block: "nearest" });
     cell.root.dispatchEvent(new CustomEvent("cellresult", { bubbles: true, detail: { isRequested: cell.isQueued } }));
   });
   document.addEventListener("focusin", ({ target }) => {

@@ -27,8 +27,7 @@ internal static class AttackedPayment
     /// <param name="runDesignAsync">Replaces the design's cell and runs it.</param>
     public static async Task BreakAndFixAsync(ILocator panel, Func<string, Task> runDesignAsync)
     {
-        await ClickResponseAsync(panel);
-        await panel.GetByRole(AriaRole.Button, new() { Name = "Lose it" }).ClickAsync();
+        await LoseResponseAsync(panel);
         await panel.Locator("[data-tone=win]").WaitForAsync();
 
         await runDesignAsync(Design.Edit("ledger.Add(id);", "ledger.Add(id.Trim());"));
@@ -45,12 +44,14 @@ internal static class AttackedPayment
         await panel.Locator(".chip", new() { HasText = "arrives last" }).WaitForAsync();
     }
 
-    // The layer around the handles takes the clicks, as it does those beside them.
-    private static async Task ClickResponseAsync(ILocator panel)
+    public static async Task LoseResponseAsync(ILocator panel)
     {
         var handle = panel.Locator(".whole .on-arrow circle").Nth(1);
         await handle.WaitForAsync();
         await panel.Locator("diagram-view").ScrollIntoViewIfNeededAsync();
+
+        // The layer around the handles takes the clicks, as it does those beside them.
         await handle.ClickAsync(new() { Force = true });
+        await panel.GetByRole(AriaRole.Button, new() { Name = "Lose it" }).ClickAsync();
     }
 }

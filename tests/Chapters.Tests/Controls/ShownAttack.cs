@@ -1,4 +1,6 @@
 using System.Text.Json.Nodes;
+using Fundamentals.Notebooks.Display;
+using Fundamentals.Notebooks.Session;
 
 namespace Chapters.Tests.Controls;
 
@@ -24,6 +26,13 @@ internal sealed class ShownAttack(ShownControls controls)
     private JsonObject Board => controls.Inputs[0].Board ?? throw new InvalidOperationException(controls.Text);
 
     private string Picks => controls.Inputs[0].Options[controls.Inputs[0].Value];
+
+    public static async Task<ShownAttack> RunAsync(CSharpSession session, string code)
+    {
+        List<CellOutput> outputs = [];
+        await session.RunAsync(code, 1, outputs.Add, TestContext.Current.CancellationToken);
+        return new(Assert.Single(ShownControls.In(session, outputs)));
+    }
 
     /// <summary>Chooses the first entry of the menu that contains both texts.</summary>
     public Task<ShownAttack> ClickAsync(string spot, string action)

@@ -1,4 +1,5 @@
 using System.Xml.Linq;
+using Chapters.Tests.Controls;
 using Chapters.Tests.Determinism;
 using Fundamentals.Faults;
 using Fundamentals.Notebooks.Display;
@@ -62,10 +63,13 @@ public sealed class ExampleTests
     [Trait("Runs", "InCi")]
     public async Task ModelingGuide_StepByStep_FindsBothBugsAndThenPasses()
     {
-        var (withoutFaults, search, test) = (Guide.Code[1], Guide.Code[2], Guide.Code[3]);
-        using var session = await StartAsync(Xunit, Guide.Code[0], withoutFaults);
+        var search = Guide.Code[2];
+        var test = Guide.Code[3];
+        using var session = await StartAsync(Xunit, Guide.Code[0]);
 
-        Assert.Equal("", await session.TextOfAsync("Console.Write(sim.Violation);"));
+        var attack = await ShownAttack.RunAsync(session, Guide.Code[1]);
+        Assert.Equal("calm", attack.Status);
+        Assert.Contains("every saved order ships", (await attack.ClickAsync("“Ship", "Lose")).Finding);
         Assert.Equal($"{Guide.Text[0]}fails", await SearchAndTestAsync(Guide.Code[0]));
         Assert.Equal($"{Guide.Text[1]}fails", await SearchAndTestAsync(Guide.Edited(diffs: 2)));
         Assert.Matches("(?s)^No failure.*passes$", await SearchAndTestAsync(Guide.Edited(diffs: 3)));
@@ -87,6 +91,18 @@ public sealed class ExampleTests
                 """);
             return text.ReplaceLineEndings("\n");
         }
+    }
+
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public async Task ControlsGuide_AttackCopiedAsCode_ReplaysTheRun()
+    {
+        using var session = await StartAsync();
+        var attack = await ShownAttack.RunAsync(session, new Listings("docs/controls.md").Code[1]);
+
+        var win = await attack.ClickAsync("“receipt 1”", "Lose");
+
+        Assert.StartsWith("Ann is charged twice", await ResultOfAsync(session, win.Code, MimeBundle.PlainText));
     }
 
     [Fact]

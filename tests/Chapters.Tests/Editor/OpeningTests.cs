@@ -1,3 +1,4 @@
+using Chapters.Tests.Controls;
 using Fundamentals.Exercises;
 using Fundamentals.Notebooks.Documents;
 using Microsoft.Playwright;
@@ -60,18 +61,18 @@ public sealed class OpeningTests
 
     private static async Task RunTheFirstExperimentAsync(EditorWindow window)
     {
-        // The code is in the window only until the picture above it has been drawn.
-        await window.Text.Locator("img[alt^='Any of these calls']").WaitForAsync();
-        await window.Line("var charges").WaitForAsync(new() { State = WaitForSelectorState.Hidden });
-        await window.PressAtAsync("var charges", "Control+Enter");
+        var panel = window.Text.Locator("control-panel").First;
+        await window.ScrollToAsync(panel.Locator("diagram-view"));
+        await AttackedPayment.LoseResponseAsync(panel);
         await window.Button("Trust Folder & Continue").ClickAsync();
 
         // The saved picture may be in view before trust has reopened the tab and run the cell.
-        await window.SavedAsync(Book.Tour, tour => tour.Cells.Any(HasRunTheExperiment));
-        await Assertions.Expect(window.Text.Locator("diagram-view:has(img[alt^='Ann pays'])"))
+        await window.SavedAsync(Book.Tour, tour => tour.Cells.Any(cell => cell is { Id: "payment", ExecutionCount: > 0 }));
+        await Assertions.Expect(panel.Locator("diagram-view"))
             .ToBeInViewportAsync(new() { Ratio = 0.9f, Timeout = (float)Patience.Limit.TotalMilliseconds });
-
-        static bool HasRunTheExperiment(Cell cell) => cell.Source.Contains("var charges") && cell.ExecutionCount > 0;
+        await AttackedPayment.LoseResponseAsync(panel);
+        await panel.Locator("[data-tone=win]").WaitForAsync();
+        await window.Page.Keyboard.PressAsync("Control+1");
     }
 
     // As on a slow machine, the extension's request to fold and its later messages wait, until resume() is called.

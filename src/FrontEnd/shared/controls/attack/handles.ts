@@ -8,7 +8,7 @@ const REACH = 16;
 /** The places along an arrow that its handle tries, until one is clear of the other spots. */
 const SHARES = [0.3, 0.5, 0.7, 0.15];
 const CLEARANCE = 12;
-const RADIUS = 6;
+const RADIUS = 5;
 
 export class Handles {
   readonly #marks: [Spot, SVGElement][] = [];
