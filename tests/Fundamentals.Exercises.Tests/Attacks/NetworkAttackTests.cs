@@ -164,7 +164,7 @@ public sealed class NetworkAttackTests
             sim.AddService("Bank", bank => bank.Map("pay", () => "OK"));
             for (var i = 0; i < 30; i++)
                 sim.AddUser($"User {i}", user => user.Call("Bank", "pay"));
-            sim.Never("the bank is down", () => !sim.IsUp("Bank"));
+            sim.Eventually("every user finishes", () => sim.Clients.All(user => user.IsFinished));
             sim.RunFor(1.Seconds);
         });
 
