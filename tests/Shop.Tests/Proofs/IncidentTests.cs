@@ -121,7 +121,8 @@ public sealed class IncidentTests
                 db.Products.FromSql($@"SELECT * FROM ""Products"" FOR NO KEY UPDATE").SingleAsync
                 """),
             _ => RightFixes.WithReservation("""
-                var isReserved = await db.Database.ExecuteSqlAsync($"UPDATE Products SET Stock = Stock - 1 WHERE Id = {order.ProductId} AND Stock > 0") == 1;
+                var isReserved = await db.Database.ExecuteSqlAsync(
+                    $"UPDATE Products SET Stock = Stock - {order.Quantity} WHERE Id = {order.ProductId} AND Stock >= {order.Quantity}") == 1;
                 """),
         }).Build("Sqlite");
 
