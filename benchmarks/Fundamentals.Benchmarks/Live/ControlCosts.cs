@@ -47,7 +47,7 @@ internal static class ControlCosts
         ("04-consistency-models", "inversion", "inversion"),
         ("08-failure-modes", "storm-chart", "storm-chart"),
         ("10-partitioning", "vnodes-control", "vnodes-control"),
-        ("12-messages", "twice", "twice"),
+        ("12-messages", "slow", "slow"),
     ];
 
     private static readonly (string Chapter, string Cell)[] Charts =
@@ -131,7 +131,7 @@ internal static class ControlCosts
     // Adds two cities as a reader would. Running the cell compiles the edit, and fills in the first of the 25 settings.
     private static async Task<double> TryFiveReplicasAsync(ILocator place)
     {
-        var cities = place.Page.Locator(".cell[data-key=ask-all]");
+        var cities = place.Page.Locator(".cell[data-key=cities]");
         var code = await cities.Locator(".code > pre code").TextContentAsync();
         await cities.Locator(".edit").ClickAsync();
         await cities.Locator(".cm-content").FillAsync(code!.Replace("\"Tokyo\"]", "\"Tokyo\", \"London\", \"Sydney\"]"));

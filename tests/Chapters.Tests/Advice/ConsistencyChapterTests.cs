@@ -195,6 +195,33 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
         }
     }
 
+    [Theory]
+    [InlineData("1.Seconds", "1.Seconds", "broken")]
+    [InlineData("1.Seconds", "30.Seconds", "broken")]
+    [InlineData("\"Replica B\"", "\"Primary\"", "holds")]
+    public async Task LateCopy_HidesAnnsEdit_HoweverLongThePagePauses(string find, string replacement, string status)
+    {
+        var design = chapter.Source("reload-design");
+        var win = await (await chapter.AttackAsync(design, "reload-attack")).ClickAsync("Primary to Replica B", "Delay");
+
+        var edited = await chapter.AttackAsync(design.Edit(find, replacement), "reload-attack");
+
+        Assert.Contains("no pause is long enough", win.Text);
+        Assert.Equal(status, (await edited.ReplayAsync(win)).Status);
+    }
+
+    [Fact]
+    public async Task LateAddress_SendsTheLaptopToTheWrongHouse_UnlessTheRegionsAreCausal()
+    {
+        var attack = await chapter.AttackAsync(chapter.Source("people"), "ship-attack");
+        var win = await attack.ClickAsync("from Paris to Tokyo", "Delay");
+
+        await chapter.RunAsync(chapter.Source("ship-attack").Edit("sim, EventualRegion", "sim, CausalRegion"));
+
+        Assert.StartsWith("The laptop goes to Elm St", win.Text);
+        Assert.Equal("holds", (await chapter.Attack.ReplayAsync(win)).Status);
+    }
+
     public sealed class Chapter() : ReaderSession("04-consistency-models.ipynb")
     {
         public override async ValueTask InitializeAsync()

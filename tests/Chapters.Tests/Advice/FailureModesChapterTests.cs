@@ -391,13 +391,28 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         Assert.Equal("True", await chapter.RunAsync("""$"{withBreaker.Seconds[13..22].Max(second => second.Stuck) > 5}" """));
     }
 
+    [Theory]
+    [InlineData("from Recommendations to Disk", "Cut", "holds")]
+    [InlineData("from Disk to Recommendations", "Crash Disk just before", "broken")]
+    [InlineData("from Web server to Recommendations", "Cut", "broken")]
+    [InlineData("Recommendations, after it gets “titles”", "Crash and restart", "broken")]
+    public async Task HealthCheck_ThatReadsTheDisk_NoticesOnlySomeFailures(string spot, string action, string status)
+    {
+        var design = chapter.Source("health-design");
+        var win = await (await chapter.AttackAsync(design, "health-attack")).ClickAsync(spot, action);
+
+        var deep = await chapter.AttackAsync(design.Edit("\"OK\"", "app.Call<string>(\"Disk\", \"read\")"), "health-attack");
+
+        Assert.Equal(["broken", status], [win.Status, (await deep.ReplayAsync(win)).Status]);
+    }
+
     public sealed class Chapter() : ReaderSession("08-failure-modes.ipynb")
     {
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
                 "setup", "service", "recommend", "queue", "worker", "customers", "shop-run", "shop-explain",
-                "shop-captions", "shop-draw", "cascade-runs", "bulkhead", "breaker", "storm-run", "shedding", "cures",
+                "shop-captions", "shop-draw", "open-shop", "bulkhead", "breaker", "storm-run", "shedding", "cures",
                 "fleet-run", "policy", "beats", "phi-run");
             await RunAsync(UnstagedFaults.Cell);
             await RunAsync(Helpers);

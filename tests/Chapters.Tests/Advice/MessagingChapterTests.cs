@@ -282,6 +282,24 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     private string Change(string cell, string before, string after) =>
         chapter.Source(cell).Edit(before, after);
 
+    [Fact]
+    public async Task Crash_RepeatsTheChargeBeforeALateAck_AndLosesItAfterAnEarlyOne()
+    {
+        const string Charge = "    await ChargeCard(app, orderId: message.Body);\n";
+        const string Ack = "    Ack(app, message);\n";
+        var handlers = chapter.Source("payment");
+        var twice = await (await chapter.AttackAsync(handlers, "tuesday")).ClickAsync("sends “charge", "Crash");
+
+        var moved = await chapter.AttackAsync(handlers.Edit(Charge + Ack, Ack + Charge), "tuesday");
+        var replayed = await moved.ReplayAsync(twice);
+        var never = await moved.ClickAsync("sends “ack", "Crash");
+        await chapter.RunCellsAsync("payment");
+
+        Assert.Contains("looks like a new order", twice.Text);
+        Assert.Equal("holds", replayed.Status);
+        Assert.Contains("nobody retries", never.Text);
+    }
+
     public sealed class Chapter() : ReaderSession("12-messages.ipynb")
     {
         // Publishes 20 orders, each until it is confirmed, while faults hit the queue, the consumer and its services.

@@ -82,6 +82,20 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
 
         var percentOfCapacity = int.Parse(shown.Text.Split("% of capacity")[0].Split(' ')[^1]);
         Assert.Equal(copes, percentOfCapacity <= 100);
+        Assert.Equal(copes, shown.IsGoalMet);
+    }
+
+    [Fact]
+    public async Task ModuloHashing_MovesNoKeyForNothing_OnlyWhenTheNodesDouble()
+    {
+        await chapter.RunCellsAsync("modulo-grow-run");
+
+        foreach (var nodes in Enumerable.Range(5, 6))
+        {
+            var shown = await chapter.MoveAsync(("Nodes", $"{nodes}"));
+            Assert.Equal(nodes == 8, shown.IsGoalMet);
+            Assert.Equal(nodes == 8, shown.Text.Contains(" 0 move for nothing", StringComparison.Ordinal));
+        }
     }
 
     // Another name or hash function puts the pieces and the points elsewhere, so the advice has to hold for most.

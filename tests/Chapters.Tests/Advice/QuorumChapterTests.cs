@@ -84,27 +84,56 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     }
 
     [Theory]
-    [InlineData("Version: clockMs", 6)]
-    [InlineData("Version: (await ReadCard(app, r: 2)).Version + 1", 13)]
-    public async Task SlowClock_AtEverySetting_IsSafeOnlyWithTheSuggestedFix(string version, int safeCount)
-    {
-        Assert.Contains($"`{version}`", chapter.Source("slow-clock-why"));
-        await chapter.RunAsync(
-            chapter.Source("reactivate").Edit("Version: clockMs", version));
-        await chapter.RunCellsAsync("slow-clock");
+    [InlineData(250, "refused")]
+    [InlineData(300, "approved")]
+    public async Task SlowClock_LosesTheFreeze_OnceItsStampIsNoNewer(int slowByMs, string order) =>
+        Assert.Contains($"order is {order}", await chapter.RunAsync(chapter.Source("slow-clock").Edit("500", $"{slowByMs}")));
 
-        var slider = (await chapter.MoveAsync()).Inputs[0];
-        foreach (var (index, label) in slider.Options.Index())
-            Assert.Equal(index < safeCount ? "safe" : "harm", (await chapter.MoveAsync((slider.Name, label))).OutcomeKind);
+    [Theory]
+    [InlineData(1, 1, "broken", "listened to different replicas", "broken")]
+    [InlineData(2, 1, "broken", "A majority on the write's side", "broken")]
+    [InlineData(1, 2, "holds", "v2 wins", "broken")]
+    [InlineData(2, 2, "holds", "v2 wins", "unbroken")]
+    [InlineData(3, 1, "unclear", "Ann got no answer", "unbroken")]
+    public async Task LateFreeze_RobsAnn_UnlessTheQuorumsOverlap(int w, int r, string status, string text, string atWorst)
+    {
+        var design = chapter.Source("card-design");
+        var win = await (await chapter.AttackAsync(design, "card-attack")).ClickAsync("from Ann to Tokyo", "Delay");
+
+        var edited = await chapter.AttackAsync(design.Edit("w: 1", $"w: {w}").Edit("r: 1", $"r: {r}"), "card-attack");
+        var replayed = await edited.ReplayAsync(win);
+
+        Assert.Equal(status, replayed.Status);
+        Assert.Contains(text, replayed.Text);
+        Assert.Equal(atWorst, (await edited.ShowMeAsync()).Status);
+    }
+
+    [Theory]
+    [InlineData("w: 2", "w: 2")]
+    [InlineData("w: 2", "w: 3")]
+    [InlineData("return card;", "await WriteCard(checkout, card, w: 1); return card;")]
+    [InlineData("return card;", "_ = WriteCard(checkout, card, w: 2); return card;")]
+    public async Task StrictQuorum_WithoutBlockingReadRepair_CanGoBackward(string find, string replacement)
+    {
+        var attack = await chapter.AttackAsync(chapter.Source("strict-design").Edit(find, replacement), "strict-attack");
+
+        Assert.Equal("broken", (await attack.ShowMeAsync()).Status);
     }
 
     [Fact]
-    public async Task PacelcPicture_AfterAnEdit_MarksOnlyTheReadsThatWereStale()
+    public async Task StrictQuorum_WithTheAnswersLine_SurvivesTheWinningDelay()
     {
-        var code = chapter.Source("library-run");
+        var design = chapter.Source("strict-design");
+        var repair = ReaderSession.ListingOf("03-pacelc.ipynb", "strict-attack-why");
+        var win = await (await chapter.AttackAsync(design, "strict-attack")).ClickAsync("from Ann to Washington DC", "Delay");
 
-        Assert.Contains("stale", await chapter.RunAsync(code));
-        Assert.DoesNotContain("stale", await chapter.RunAsync(code.Edit("ReadQuorum = quorum", "ReadQuorum = 3")));
+        var repaired = await chapter.AttackAsync(design.Edit("return card;", $"{repair}return card;"), "strict-attack");
+        var replayed = await repaired.ReplayAsync(win);
+
+        Assert.Equal(["broken", "holds"], [win.Status, replayed.Status]);
+        Assert.Contains("only completed writes", win.Text);
+        Assert.Contains("read repair", replayed.Text);
+        Assert.Equal("unbroken", (await repaired.ShowMeAsync()).Status);
     }
 
     [Fact]
@@ -120,8 +149,8 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "system", "ask-quorum", "replica", "ask-all", "replay", "stories", "draw", "shop", "fast",
-                "reactivate", "read-twice", "repaired", "next-version");
+                "setup", "system", "cities", "ask-quorum", "replica", "ask-all", "replay", "card-lessons", "stories",
+                "draw", "shop", "fast", "reactivate", "read-twice", "repaired", "next-version");
             await RunAsync($"{UnstagedFaults.Cell}\n{FindFailingSeeds}");
         }
     }

@@ -44,6 +44,14 @@ public abstract class ReaderSession(string notebook) : IAsyncLifetime
     /// <summary>Gets the last cell's attack, before any click.</summary>
     internal ShownAttack Attack => new(_controls!);
 
+    /// <summary>Runs a design, and then the cell that attacks it.</summary>
+    internal async Task<ShownAttack> AttackAsync(string design, string attackCellId)
+    {
+        await RunAsync(design);
+        await RunCellsAsync(attackCellId);
+        return Attack;
+    }
+
     public async Task RunCellsAsync(params string[] cellIds)
     {
         foreach (var id in cellIds)

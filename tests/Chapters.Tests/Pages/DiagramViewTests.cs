@@ -54,11 +54,11 @@ public sealed class DiagramViewTests(WrittenBook book)
     [Fact]
     public async Task Lifelines_OnAPhone_HaveTheirVerdictUnderTheTitleAndTheirSentencesAsText()
     {
-        var open = await book.OpenAsync("12-messages.html", Phone);
+        var open = await book.OpenAsync("03-pacelc.html", Phone);
         await open.UnfoldAsync();
 
-        await Expect(open.Cell("twice").Locator(".heading + .verdict")).ToBeVisibleAsync();
-        await Expect(open.Cell("twice").Locator(".sentence.harm")).ToBeVisibleAsync();
+        await Expect(open.Cell("slow-clock").Locator(".heading + .verdict")).ToBeVisibleAsync();
+        await Expect(open.Cell("slow-clock").Locator(".sentence.harm")).ToBeVisibleAsync();
     }
 
     [Fact]
