@@ -222,7 +222,8 @@ public sealed partial record Fault
     }
 
     /// <summary>Aims the same fault at the response to a request, which is counted from 1.</summary>
-    internal Fault AimAtResponseTo(string request, int number) => this with { Aim = (ResponsePrefix + request, number) };
+    internal Fault AimAtResponseTo(string request, int number) =>
+        this with { Aim = (ResponsePrefix + request, number) };
 
     internal static string Quote(string? message, int number) =>
         (message is null ? "message" : $"“{message}”") + (number > 1 ? $" no. {number}" : "");

@@ -129,7 +129,8 @@ public sealed class FaultSchedule
         var missed = Faults.Select(each => each.Fault).Where(fault => !simulation.Faults.HasStruck(fault)).ToList();
         if (missed.Count == 0)
             return null;
-        return $"This run doesn't show that the bug is fixed, because {(missed.Count == 1 ? "a fault" : "some faults")} "
+        var subject = missed.Count == 1 ? "a fault" : "some faults";
+        return $"This run doesn't show that the bug is fixed, because {subject} "
             + $"never struck: {string.Join("; ", missed)}. Search the changed design again with FaultSearch.Run.";
     }
 

@@ -31,7 +31,7 @@ public sealed partial class Simulation
     public string? Violation =>
         Trace.Invariants?.Violation?.What ?? (HasErrors ? FailedAssertions.FirstIn(Nodes) : null);
 
-    /// <summary>Gets or sets whether any service has thrown. A check asks for the violation after every event.</summary>
+    /// <summary>Gets or sets whether any service has thrown, which spares most looks for a failed assertion.</summary>
     internal bool HasErrors { get; set; }
 
     internal Invariants Rules => Trace.Invariants ??= new(this);

@@ -37,7 +37,8 @@ internal sealed class PriceAdmins
             shoppers.Simulation.AddDurableService(city, design.Server);
     }
 
-    public void Add(string name, string city, int startMs, int euros, bool looksAgain, TimeSpan firstFormOpenFor = default)
+    public void Add(
+        string name, string city, int startMs, int euros, bool looksAgain, TimeSpan firstFormOpenFor = default)
     {
         _unsavedEdits++;
         var thinkTimes = new Queue<TimeSpan>([TimeScale.Max(firstFormOpenFor, _shoppers.ThinkTime)]);

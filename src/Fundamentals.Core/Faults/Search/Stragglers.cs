@@ -43,8 +43,10 @@ internal sealed class Stragglers(AimedSearch search)
         .TakeLast(RequestsPerUser)
         .Reverse();
 
-    private List<Visit> OthersAt(string node, Visit sender) =>
-        [.. search.Starts.Movable.Where(other => other != sender && StepsOf(other.User, node, Activity) is not []).Take(2)];
+    private List<Visit> OthersAt(string node, Visit sender) => search.Starts.Movable
+        .Where(other => other != sender && StepsOf(other.User, node, Activity) is not [])
+        .Take(2)
+        .ToList();
 
     private IEnumerable<Trial> LandBetween(Target request, Visit sender, Visit holder, Visit next)
     {
@@ -56,8 +58,10 @@ internal sealed class Stragglers(AimedSearch search)
         var senderDelay = meeting - age - request.At;
         var holderDelay = meeting - holder.Start;
         var nextDelay = meeting + search.Scale.Outage - usualArrivalOfNext;
-        var starts = search.Starts;
-        if (!starts.CanWait(sender, senderDelay) || !starts.CanWait(holder, holderDelay) || !starts.CanWait(next, nextDelay))
+        var canAllWait = search.Starts.CanWait(sender, senderDelay)
+            && search.Starts.CanWait(holder, holderDelay)
+            && search.Starts.CanWait(next, nextDelay);
+        if (!canAllWait)
             yield break;
 
         // This run shows when the holder acts, while the request and the next user are still out of its way.

@@ -71,13 +71,14 @@ internal sealed class Diagnosis(Simulation simulation)
             + $"in an infinite loop. If not, raise SimulationOptions.EventBudget. {NameLoop()}{hint}{Replay}");
     }
 
-    /// <summary>A search's run exceeded its limit. Shrinking and drawing it as a failure would take gigabytes.</summary>
+    /// <summary>A search's run exceeded its limit. Drawing it as a failure would take gigabytes.</summary>
     public SimulationException OfRunaway(string excess)
     {
         var faults = simulation.Faults.Schedule;
         var when = FailureReport.DescribeWhen(faults);
         return new($"{when}, a run {excess}, so the search stopped it at {Code.Words(simulation.Now)}. {NameLoop()}"
-            + "Look for messages that never stop. If the model is just large, raise the limit with sim.AllowEventsUpTo.")
+            + "Look for messages that never stop. "
+            + "If the model is just large, raise the limit with sim.AllowEventsUpTo.")
         {
             IsMistake = true,
         };
@@ -87,7 +88,8 @@ internal sealed class Diagnosis(Simulation simulation)
     {
         var latestSends = simulation.Trace.Events.TakeLast(EventsSearchedForLoop)
             .Where(happened => happened.Kind is TraceKind.Send);
-        var (loop, _) = latestSends.CountBy(sent => Series.Of(sent.Message!)).DefaultIfEmpty().MaxBy(kind => kind.Value);
+        var counts = latestSends.CountBy(sent => Series.Of(sent.Message!));
+        var (loop, _) = counts.DefaultIfEmpty().MaxBy(kind => kind.Value);
         return loop is null ? "" : $"Its most frequent message was “{loop.Name}” from {loop.Node} to {loop.Receiver}. ";
     }
 
