@@ -20,11 +20,14 @@ const SEARCHES = ["FaultSearch", "Explorer"];
 export class Redraws {
   /** Code that came with the notebook or has run without an error. Any other edit may be unfinished. */
   readonly #approved = new Set<string>();
+  /** The names that each cell's approved code declares, by key. */
+  readonly #declared = new Map<string, string[]>();
   /** The signatures of the runs that failed or were stopped. */
   readonly #unfinished = new Set<string>();
 
   approve(cell: SourceCell): void {
     this.#approved.add(versionOf(cell));
+    this.#declared.set(cell.key, cell.symbols.declares.map(({ name }) => name));
   }
 
   recordStart(node: CellNode): void {
@@ -42,7 +45,7 @@ export class Redraws {
   ): Plan | undefined {
     for (const target of graph.filter((node) => factsOf(node).showsStaleResult)) {
       const plan = planRun(stack, graph, target);
-      const mayRun = plan.cells.every((node) => this.#isSafe(node) && !isLong(factsOf(node)));
+      const mayRun = plan.cells.every((node) => this.#isSafe(node, graph) && !isLong(factsOf(node)));
       // Controls are quick enough to follow a slider, even if one of their settings starts a search.
       const searches = !factsOf(target).hasControls && SEARCHES.some((name) => target.names.has(name));
       if (mayRun && !searches && !plan.restart) return plan;
@@ -50,8 +53,15 @@ export class Redraws {
     return undefined;
   }
 
-  #isSafe(node: CellNode): boolean {
-    return this.#approved.has(versionOf(node)) && !this.#unfinished.has(node.signature) && !node.hasSideEffects;
+  #isSafe(node: CellNode, graph: readonly CellNode[]): boolean {
+    const hasFinishedCode = this.#approved.has(versionOf(node)) && !this.#usesUnfinishedEdit(node, graph);
+    return hasFinishedCode && !this.#unfinished.has(node.signature) && !node.hasSideEffects;
+  }
+
+  // A syntax error can hide a declaration, and then the graph no longer shows that the cell is needed.
+  #usesUnfinishedEdit({ index, names }: CellNode, graph: readonly CellNode[]): boolean {
+    const edits = graph.slice(0, index).filter((above) => !this.#approved.has(versionOf(above)));
+    return edits.some(({ key }) => this.#declared.get(key)?.some((name) => names.has(name)));
   }
 }
 

@@ -64,6 +64,7 @@ const LEFT_MARKED: Record<string, Situation> = {
   "writes a file": { book: { chart: [call("Draw"), { op: "write" }] } },
   "has an edit that hasn't run": { edits: { chart: [call("Draw"), call("Draw")] } },
   "needs an edit that hasn't run": { edits: { helper: [define("Draw", call("Rule"), call("Rule"))] } },
+  "uses a name that an unfinished edit has lost": { edits: { helper: [] } },
   "needs a fix that failed": { failed: "rule" },
   "needs a cell that failed or was stopped": { failed: "helper" },
 };
