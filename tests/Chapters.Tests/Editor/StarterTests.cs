@@ -31,12 +31,9 @@ public sealed class StarterTests
         var copy = new EditorWindow(clone.Page, Path.Combine(server.Workspace, "my-course"));
         await copy.Row("Continue").WaitForAsync();
         await copy.WaitForKernelAsync();
-        await copy.PressAtAsync("var charges", "Control+Enter");
-        var tour = await copy.SavedAsync(Book.Tour, saved => Experiment(saved).ExecutionCount > 0);
-        Assert.Contains(Experiment(tour).Bundles(), output => output.Data.ContainsKey("image/svg+xml"));
+        var experiment = await RunFirstExperimentAsync(copy);
+        Assert.Contains(experiment.Bundles(), output => output.Data.ContainsKey("image/svg+xml"));
         Assert.Empty(await GitAsync(server.Workspace, "status", "--porcelain"));
-
-        static Cell Experiment(NotebookDocument tour) => tour.Cells.First(cell => cell.Source.Contains("var charges"));
     }
 
     [Fact]
@@ -83,6 +80,23 @@ public sealed class StarterTests
             await clone.Button("Trust Workspace & Install").ClickAsync();
         await clone.Page.GetByText("or start here").First.WaitForAsync();
         await clone.Page.Locator(".tab", new() { HasText = Book.Tour }).ClickAsync();
+    }
+
+    // Scrolling could pass the cell while the pictures above it are still being drawn, so this uses the keys.
+    private static async Task<Cell> RunFirstExperimentAsync(EditorWindow copy)
+    {
+        var cells = Book.Load(Book.Tour).Cells.ToList();
+        var index = cells.FindIndex(cell => cell.Kind == CellKind.Code && !cell.HasTag("hide-input"));
+        await copy.Page.Keyboard.PressAsync("Control+1");
+        for (var step = 1; step <= index; step++)
+        {
+            await copy.Page.Keyboard.PressAsync("ArrowDown");
+            await copy.Page.Locator(".statusbar").GetByText($"Cell {step + 1} of").WaitForAsync();
+        }
+
+        await copy.Page.Keyboard.PressAsync("Control+Enter");
+        var tour = await copy.SavedAsync(Book.Tour, saved => saved.Cells[index].ExecutionCount > 0);
+        return tour.Cells[index];
     }
 
     private static ILocator KernelLabel(EditorWindow window, string name) =>
