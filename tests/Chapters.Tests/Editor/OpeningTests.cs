@@ -1,6 +1,5 @@
 using Chapters.Tests.Controls;
 using Fundamentals.Exercises;
-using Fundamentals.Notebooks.Documents;
 using Microsoft.Playwright;
 
 namespace Chapters.Tests.Editor;
