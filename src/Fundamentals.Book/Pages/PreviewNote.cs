@@ -16,6 +16,6 @@ internal static partial class PreviewNote
             : notebook;
 
     // The second opening is that of earlier releases.
-    [GeneratedRegex(@"^> \*\*(To see and run this notebook|This preview shows) .*\s*", RegexOptions.Multiline, 1000)]
+    [GeneratedRegex(@"^> \*\*(?:To see and run this notebook|This preview shows) .*\s*", RegexOptions.Multiline, 1000)]
     private static partial Regex Line();
 }
