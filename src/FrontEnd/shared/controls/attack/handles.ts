@@ -9,6 +9,8 @@ const REACH = 16;
 const SHARES = [0.3, 0.5, 0.7, 0.15];
 const CLEARANCE = 12;
 const RADIUS = 5;
+/** From the middle of a node's bar to its handle. */
+const BELOW_TEXT = 13;
 
 export class Handles {
   readonly #marks: [Spot, SVGElement][] = [];
@@ -40,6 +42,10 @@ export class Handles {
     if (spot.kind === "arrow") {
       const { x, y } = this.#placeHandle(spot);
       mark.append(shape("circle", { cx: x, cy: y, r: RADIUS }));
+    } else if (spot.kind === "bar") {
+      const x = (x1 + x2) / 2 - RADIUS;
+      const y = y1 + BELOW_TEXT - RADIUS;
+      mark.append(shape("rect", { x, y, width: 2 * RADIUS, height: 2 * RADIUS }));
     }
     this.#marks.push([spot, mark]);
     return mark;

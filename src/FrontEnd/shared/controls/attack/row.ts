@@ -14,7 +14,7 @@ const SYMBOLS = { plain: "", win: "★ ", safe: "✔ ", harm: "✘ " };
 
 function invitation({ spots }: Board): string {
   const hasBars = spots.some(({ kind }) => kind === "bar");
-  return `You are the network. Click an arrow${hasBars ? ", or a service's line to crash it" : ""}.`;
+  return `You are the network. Click a circle to attack a message${hasBars ? ", or a square to crash a service" : ""}.`;
 }
 
 export class AttackRow implements Row {
