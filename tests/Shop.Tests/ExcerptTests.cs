@@ -23,7 +23,10 @@ public sealed class ExcerptTests
         // EfCoreConcurrencyTests runs this listing, because the shop has no concurrency token.
         ("16-transactions.ipynb", "occ-text"),
 
-        // TourTests runs these answers to the tour's own experiments.
+        // Each chapter's tests in Advice run these answers to its own experiments.
+        ("00-start-here.ipynb", "restart-why"),
+        ("03-pacelc.ipynb", "strict-attack-why"),
+        ("tour.ipynb", "retries-why"),
         ("tour.ipynb", "models-why"),
         ("tour.ipynb", "search-why"),
     ];
