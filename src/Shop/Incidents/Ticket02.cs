@@ -62,6 +62,28 @@ public sealed partial class Ticket02
         world.RequireBooksBalance(Ledgers.All);
     });
 
+    [Fact]
+    public Task A_charge_that_is_still_in_progress_is_not_a_payment() => Scenario.Run(world =>
+    {
+        var ann = world.Customer("Ann");
+        var purchase = ann.NewPurchase() with { Card = "declined" };
+        var timeToDecline = TimeSpan.FromSeconds(20);
+        world.Network.Break(Service.Payments, Fault.Takes(timeToDecline));
+
+        var checkout = ann.StartBuying(purchase);
+        world.Network.Break(Service.Payments, Fault.Fails(409), containing: purchase.Card);
+        world.Wait(timeToDecline);
+        world.Story.Note("The provider finishes the first request, and declines the card.");
+        world.Network.HealAll();
+        var response = ann.Await(checkout);
+
+        const string Failure = "Ann's order counts as paid, but the provider declined her card. "
+            + "A 409 only means that it hasn't decided yet.";
+        world.Require(response.Status != 201 && !world.IsPaid(purchase), Failure);
+        world.RequireBooksBalance(Ledgers.Stock | Ledgers.Parcels | Ledgers.Points);
+        world.Require(!world.IsPaid(purchase), Failure);
+    });
+
     private static Purchase BuyAndRequireTheTruth(World world, string card)
     {
         var ann = world.Customer("Ann");

@@ -3,6 +3,8 @@ namespace Incidents;
 /// <summary>We sold books that we don't have.</summary>
 public sealed partial class Ticket03
 {
+    private static readonly Fault[] UnknownOutcomes = [Fault.LosesTheResponse, Fault.FailsAfterTheWork(502)];
+
     [Fact]
     public Task Three_customers_cannot_buy_two_copies() => Race(copies: 2, annsQuantity: 1);
 
@@ -51,6 +53,25 @@ public sealed partial class Ticket03
         ann.Buy(ann.NewPurchase() with { Quantity = 2 });
 
         world.RequireBooksBalance(Ledgers.Money | Ledgers.Stock);
+    });
+
+    [Fact]
+    public Task A_copy_that_may_be_paid_for_is_not_sold_again() => Scenario.ForEach(UnknownOutcomes, (world, fault) =>
+    {
+        var (ann, bob) = (world.Customer("Ann"), world.Customer("Bob"));
+        var (annsPurchase, bobsPurchase) = (ann.NewPurchase(), bob.NewPurchase());
+        world.SetStock(1);
+        world.Network.Break(Service.Payments, fault, containing: annsPurchase.Card);
+
+        ann.TryBuy(annsPurchase);
+        bob.Buy(bobsPurchase);
+
+        // Repeated charges are ticket 1's bug, a false decline is ticket 2's, and an unfinished order is ticket 4's.
+        var areBothCharged = world.ChargesFor(annsPurchase) > 0 && world.ChargesFor(bobsPurchase) > 0;
+        world.Require(
+            !areBothCharged || world.StatusOf(annsPurchase) == "Declined",
+            "The shop had 1 copy, and charged both Ann and Bob for it. A call that fails may still have charged the card.");
+        world.RequireBooksBalance(Ledgers.Stock);
     });
 
     // Ann has two rivals, because some wrong fixes happen to get the right number with one.

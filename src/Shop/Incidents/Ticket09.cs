@@ -102,6 +102,29 @@ public sealed class Ticket09
         RequireNewPrice(world, maya.Get(Page));
     });
 
+    [Fact]
+    public Task Overlapping_changes_leave_the_saved_price_on_the_page() => Scenario.ForEachStep(world =>
+    {
+        var (ann, maya) = Begin(world);
+        var noah = world.Customer("Noah");
+        ann.Get(Page);
+        world.Steps.IncludesAfterWrite = true;
+        world.Steps.PauseBefore(step => step.Actor == "Maya");
+
+        var mayasChange = StartPriceChange(maya, euros: 15);
+        var noahsChange = StartPriceChange(noah, euros: 12);
+        world.Steps.Resume();
+        maya.Await(mayasChange);
+        noah.Await(noahsChange);
+
+        // Either change may win.
+        var page = ann.Get(Page);
+        var savedCents = world.PriceCents();
+        world.Require(
+            (int?)page.Body?["priceCents"] == savedCents,
+            $"Both changes had finished and the database says {savedCents / 100} EUR, but the next page view got {page}.");
+    });
+
     private static (Customer Ann, Customer Maya) Begin(World world)
     {
         world.Story.WatchedColumn = "PriceCents";

@@ -5,9 +5,15 @@ public sealed class Ticket10
 {
     private static readonly TimeSpan Budget = TimeSpan.FromSeconds(2);
 
+    private static readonly Fault[] Faults =
+    [
+        Fault.NeverResponds, Fault.Fails(500), Fault.RefusesConnections, Fault.Fails(200), Fault.StallsTheBody,
+        Fault.DropsTheBody,
+    ];
+
     [Fact]
     public Task The_page_loads_within_two_seconds_without_recommendations() => Scenario.ForEach(
-        [Fault.NeverResponds, Fault.Fails(500), Fault.RefusesConnections, Fault.Fails(200), Fault.StallsTheBody],
+        Faults,
         (world, fault) =>
         {
             world.Network.Break(Service.Recommendations, fault);

@@ -54,6 +54,9 @@ internal static class WrongFixes
             """)),
         (2, "a failed lookup means no charge", "canceled, but her card was charged", () =>
             Repaired.Edit("PaymentClient.cs", "HttpStatusCode.NotFound =>", ">= HttpStatusCode.NotFound =>")),
+        (2, "a 409 means that it was paid", "hasn't decided yet", () =>
+            WithOtherResponses("(int)response.StatusCode == 409 ? OrderStatus.Paid : throw new HttpRequestException()")
+                .Edit("PaymentClient.cs", SendCharge, $"""request.Headers.Add("Idempotency-Key", order.Id.ToString()); {SendCharge}""")),
         (3, "an in-process lock", "sold 3", () => WithReservation($"await Gate.One.WaitAsync(); {ReadModifyWrite} Gate.One.Release();")
             .Add("static class Gate { public static readonly SemaphoreSlim One = new(1); }")),
         (3, "a transaction", "sold 3", WithTransaction),
@@ -81,6 +84,16 @@ internal static class WrongFixes
         (3, "reserve for every click", "had 5 copies and sold 2, but its stock is 1", () =>
             WithReservationPerClick(ConditionalUpdate)),
         (3, "stop when the customer leaves", "sold 0, but its stock is 3", () => WithRequestToken(WithReservation(ConditionalUpdate))),
+        (3, "release in a finally block", "charged both Ann and Bob", () => WithReservation(ConditionalUpdate)
+            .Edit("Checkout.cs", "order.Status = await", "if (order.Status == OrderStatus.Declined)", """
+                try { order.Status = await payments.ChargeAsync(order); }
+                finally { if (order.Status != OrderStatus.Paid)
+                """)
+            .Edit("Checkout.cs", "db.Orders.Add(order);", "} db.Orders.Add(order);")),
+        (3, "release whatever isn't paid", "charged both Ann and Bob", () => WithReservation(ConditionalUpdate)
+            .Edit("Checkout.cs", "order.Status == OrderStatus.Declined", "order.Status != OrderStatus.Paid")
+            .WithRepaired("PaymentClient.cs")
+            .Edit("PaymentClient.cs", "// A retry can't help.", "\nHttpStatusCode.BadGateway => OrderStatus.Pending,")),
         (4, "refund in a catch block", "no record of her order", () => Broken
             .Edit("PaymentClient.cs", "/// <summary>Charges", """
                 public Task RefundAsync(Order order) => http.PostAsync($"charges/{order.Id}/refund", null);
@@ -244,10 +257,30 @@ internal static class WrongFixes
         (9, "change the key before the commit", "20 EUR", () => Broken.WithRepaired("ProductCatalog.cs")
             .Edit("ProductCatalog.cs", "_versions.AddOrUpdate(id, 1, (_, version) => version + 1);", "")
             .Edit("ProductCatalog.cs", "var rows =", "_versions.AddOrUpdate(id, 1, (_, version) => version + 1); var rows =")),
+        (9, "write through, and let readers fill only an empty entry", "database says 12 EUR", () => Broken
+            .Edit("ProductCatalog.cs", "Caching.Hybrid;", "Caching.Memory;")
+            .Edit("ProductCatalog.cs", "HybridCache cache)", "cancellationToken: cancellationToken);", """
+                IMemoryCache cache)
+                {
+                    static readonly TimeSpan Lifetime = TimeSpan.FromSeconds(45);
+                    public async Task<ProductDetails?> FindAsync(int id, CancellationToken cancellationToken)
+                    {
+                        if (cache.Get<ProductDetails>($"product:{id}") is { } cached) return cached;
+                        var loaded = await LoadAsync(id, cancellationToken);
+                        lock (cache) return cache.Get<ProductDetails>($"product:{id}") ?? cache.Set($"product:{id}", loaded, Lifetime);
+                    }
+                """)
+            .Edit("ProductCatalog.cs", Invalidate, """
+                lock (cache) cache.Set($"product:{id}", new ProductDetails(id, "Dune", priceCents), Lifetime);
+                """)),
         (10, "a fallback without a timeout", "still waiting", () => Broken.WithRepaired("RecommendationsClient.cs")
             .Edit("RecommendationsClient.cs", "FromMilliseconds(500)", "FromSeconds(30)")),
         (10, "catch only HttpRequestException", "can't see", () => Broken.WithRepaired("RecommendationsClient.cs")
             .Edit("RecommendationsClient.cs", "catch (Exception", "catch (HttpRequestException")),
+        (10, "catch a list of exceptions", "HttpIOException", () => Broken.WithRepaired("RecommendationsClient.cs")
+            .Edit("RecommendationsClient.cs", "!cancellationToken.IsCancellationRequested", """
+                error is HttpRequestException or OperationCanceledException or System.Text.Json.JsonException
+                """)),
         (10, "a timeout that healthy calls miss", "recommends nothing", () => Broken.WithRepaired("RecommendationsClient.cs")
             .Edit("RecommendationsClient.cs", "FromMilliseconds(500)", "FromMilliseconds(250)")),
         (10, "a timeout in a resilience handler", "end at the headers", () => Broken.WithRepaired("RecommendationsClient.cs")

@@ -84,11 +84,15 @@ internal sealed class CommandSteps(World world, Server server) : DbCommandInterc
         return new(result);
     }
 
-    // EF Core closes the connection when it has read the last row, which is just before the shop sees the result.
+    // EF Core closes the connection when it has read the last row or committed, just before the shop sees the result.
     public async Task ConnectionClosedAsync(DbConnection connection, ConnectionEndEventData eventData)
     {
-        if (StepOf(connection) is { IsRead: true } && !server.HasCrashed)
+        if (server.HasCrashed || StepOf(connection) is not { } step)
+            return;
+        if (step.IsRead)
             await world.Steps.BeginAsync(server, StepKind.AfterRead, "use what it has read");
+        else if (world.Steps.IncludesAfterWrite)
+            await world.Steps.BeginAsync(server, StepKind.AfterWrite, "act on what it has committed");
     }
 
     private Step? StepOf(DbConnection? connection) =>

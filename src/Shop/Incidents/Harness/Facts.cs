@@ -28,6 +28,9 @@ internal static class Facts
     public static int Stock(this World world, int productId = 1) =>
         (int)world.Inspect("/admin/products")![productId - 1]!["stock"]!;
 
+    /// <summary>Dune's price in the database.</summary>
+    public static int PriceCents(this World world) => (int)world.Inspect("/admin/products")![0]!["priceCents"]!;
+
     public static void SetStock(this World world, int stock)
     {
         var inspector = world.Customer(Steps.Inspector);
@@ -35,7 +38,7 @@ internal static class Facts
         world.Require(response.Status == 204, $"Setting the stock failed with {response}.");
         world.InitialStock = stock;
         world.Story.WatchedColumn = "Stock";
-        world.Story.Note($"The shop has {stock} copies of Dune.");
+        world.Story.Note($"The shop has {stock} {(stock == 1 ? "copy" : "copies")} of Dune.");
     }
 
     private static JsonNode? Inspect(this World world, string path, bool mayBeMissing = false)

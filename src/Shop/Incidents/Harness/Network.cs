@@ -1,5 +1,6 @@
 using System.Collections.Concurrent;
 using System.Diagnostics;
+using System.IO.Pipelines;
 using System.Net;
 using Shop.StandIns;
 
@@ -90,6 +91,8 @@ internal sealed class Network(World world)
             throw new HttpRequestException("The connection was reset.");
         if (fault.Stalls)
             return new((HttpStatusCode)reply!.Status) { Content = Stall(server, step) };
+        if (fault.Drops)
+            return new((HttpStatusCode)reply!.Status) { Content = CreateDroppedBody() };
         return fault.Status is { } status ? new((HttpStatusCode)status) : reply!.ToResponse();
     }
 
@@ -114,14 +117,24 @@ internal sealed class Network(World world)
         return body;
     }
 
+    // As with a real connection, reading the stream throws HttpIOException, and buffering it HttpRequestException.
+    private static StreamContent CreateDroppedBody()
+    {
+        var body = new Pipe();
+        body.Writer.Complete(new HttpIOException(HttpRequestError.ResponseEnded, "The response ended prematurely."));
+        return new(body.Reader.AsStream());
+    }
+
     private static string Describe(Reply? reply, Fault fault) => (reply, fault) switch
     {
         (null, { Resets: true }) => "the connection is refused",
+        (null, { Status: 409 }) => "it is still busy with the first request, so it responds 409",
         (null, _) => $"it responds {fault.Status}",
         (_, { Resets: true }) => $"it {reply.Summary}, but its response is lost",
         (_, { Status: 409 }) => $"it is still busy with this key, so it responds 409, and then {reply.Summary}",
         (_, { Status: { } status }) => $"it {reply.Summary}, but a gateway responds {status}",
         (_, { Stalls: true }) => $"it {reply.Summary} and sends the headers, but the body never arrives",
+        (_, { Drops: true }) => $"it {reply.Summary}, but the connection drops in the middle of the body",
         _ when fault == Fault.NeverResponds => $"it {reply.Summary}, but its response never arrives",
         _ when fault.Delay > TimeSpan.Zero => $"it {reply.Summary} after {fault.Delay.TotalSeconds} s",
         _ => $"it {reply.Summary} ({reply.Status})",

@@ -10,6 +10,9 @@ internal enum StepKind
     /// <summary>The moment after a query has returned, before the shop uses its result.</summary>
     AfterRead,
     Write,
+
+    /// <summary>The moment after a write has committed. See <see cref="Steps.IncludesAfterWrite"/>.</summary>
+    AfterWrite,
     Call,
 
     /// <summary>A use of the memory cache, which the story shows but no test interrupts.</summary>
@@ -75,6 +78,9 @@ internal sealed class Steps(Scheduler scheduler, Story story, Connections connec
 
     public TimeSpan ReadLatency { get; set; }
 
+    /// <summary>Whether the moment after a commit is a step. It matters only if the shop then changes its memory.</summary>
+    public bool IncludesAfterWrite { get; set; }
+
     /// <summary>Who ran too many steps without waiting for anything, if anyone did.</summary>
     public string? Runaway { get; private set; }
 
@@ -112,7 +118,7 @@ internal sealed class Steps(Scheduler scheduler, Story story, Connections connec
 
     private static bool CanStrike(Mishap mishap, Step step) => mishap switch
     {
-        Mishap.DatabaseError => step.Kind is not (StepKind.Call or StepKind.AfterRead),
+        Mishap.DatabaseError => step.Kind is not (StepKind.Call or StepKind.AfterRead or StepKind.AfterWrite),
         Mishap.Disconnect => !step.IsByWorker,
         _ => true,
     };
