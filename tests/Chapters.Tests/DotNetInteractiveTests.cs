@@ -1,3 +1,4 @@
+using Fundamentals.Notebooks.Controls;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 
@@ -21,7 +22,7 @@ public sealed class DotNetInteractiveTests
             {
                 Assert.Equal(expected.Charts(), actual.Charts());
                 // Where it gives text at all: a table is HTML alone there.
-                Assert.All(Texts(actual), text => Assert.Contains(text, Texts(expected)));
+                Assert.All(Texts(actual), text => Assert.Contains(text, Texts(expected).Concat(StillsOf(expected))));
                 Assert.DoesNotContain(actual.Outputs, output => output is StreamOutput { Name: StreamName.Stderr });
                 // It adds a hidden script of its own to the first cell.
                 Assert.Equal(expected.Results().Any() || expected.Id == "setup", actual.Results().Any());
@@ -33,6 +34,10 @@ public sealed class DotNetInteractiveTests
 
     private static IEnumerable<string> Texts(Cell cell) =>
         cell.Results().Select(bundle => bundle.Text).OfType<string>().Select(WithLogAsMessages);
+
+    // An attack can't be clicked there, so it shows a failing run.
+    private static IEnumerable<string> StillsOf(Cell cell) => cell.Bundles().Select(ControlBundle.StateOf)
+        .Select(state => state is null ? null : ControlBundle.StillOf(state)?.Text).OfType<string>();
 
     // That kernel's logs have no source lines, but they must have as many messages.
     private static string WithLogAsMessages(string text) => string.Join("\n\n", text.Split("\n\n").Select(paragraph =>

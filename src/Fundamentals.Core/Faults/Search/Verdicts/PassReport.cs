@@ -3,7 +3,7 @@ namespace Fundamentals.Faults;
 /// <summary>The sentences that say what a passing search covered, and so what its pass means.</summary>
 internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList<string> doubts)
 {
-    private const string SeedsAdvice = "A bug that needs three faults may take more seeds.";
+    private const string SeedsAdvice = "A bug that needs a rare pair of faults, or three, may take more seeds.";
 
     private Coverage Coverage => runs.Coverage;
 
