@@ -88,7 +88,7 @@ class Poll {
     const { answer } = this.#ballot;
     if (option) this.#instruction.append(...option.explanation!.cloneNode(true).childNodes);
     else if (answer) this.#instruction.append("The answer: ", element("strong", {}, answer), element(
-      "span", { className: "if-edited" }, " This refers to the book's code, without your edits."));
+      "span", { className: "if-edited" }, " This refers to the original code, without your edits."));
   }
 }
 

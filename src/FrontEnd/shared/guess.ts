@@ -27,6 +27,6 @@ function verdictLine(saved: string, answer: PredictionAnswer, choices: string[])
   }
   if (answer.question && !saved.startsWith(answer.question)) line.append(`${answer.question} `);
   if (verdict !== "exact") line.append(`The answer: ${describe(answer)}. `);
-  line.append(element("span", { className: "if-edited" }, "This refers to the book's code, without your edits."));
+  line.append(element("span", { className: "if-edited" }, "This refers to the original code, without your edits."));
   return line;
 }

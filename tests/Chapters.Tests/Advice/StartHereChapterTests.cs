@@ -137,6 +137,14 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
     public async Task WebServer_ThatKeepsNoCart_FailsWithoutAFault(string body) =>
         Assert.Equal("faulty", (await AttackWebServerAsync(WebServerWith(body))).Status);
 
+    [Fact]
+    public async Task WebServer_ThatTakesNothingForABook_FailsWithoutAFault()
+    {
+        var sloppy = ReaderSession.ListingOf(Notebook, "restart-why").Edit("cart == \"nothing\"", "false");
+
+        Assert.Contains("nobody added", (await AttackWebServerAsync(WebServerWith(sloppy))).Finding);
+    }
+
     [Theory]
     [InlineData("ReadThenWrite", "Invariant broken: the last book sells twice")]
     [InlineData("TakeAtomically", "^No failure")]

@@ -59,16 +59,17 @@ public sealed class KeyboardTests
         await RunAndExpectExplanationAsync(window, "unjudged", "It subtracts.");
         await ChooseAsync(window, "more", "yes", expected: "Correct.");
 
+        await ChooseAsync(window, "q-even", "Three", expected: "One is left over.");
+        var description = await window.Page.Locator(".focused [id^=aria-markup-cell]").TextContentAsync();
+        Assert.Contains("Which is even?", description);
+        Assert.DoesNotContain("is right", description);
+
         await ChooseAsync(window, "stub", "Hint", expected: "Hint 1 of 3");
         await ChooseAsync(window, "more-why", "Show solution", expected: "void VersionedPrimary");
         await SelectAsync(window, "stub");
         await window.Page.Keyboard.PressAsync("Control+Enter");
         await ExpectAnnouncementAsync(window, "Misspelled");
 
-        await ChooseAsync(window, "q-even", "Three", expected: "One is left over.");
-        var description = await window.Page.Locator(".focused [id^=aria-markup-cell]").TextContentAsync();
-        Assert.Contains("Which is even?", description);
-        Assert.DoesNotContain("is right", description);
         await StepPastATallResultAsync(window);
         await ChooseAsync(window, "Show: Answer", expected: "It doubles.");
         Assert.Contains("q-even", File.ReadAllText(Path.Combine(server.Workspace, ".answers.json")));
