@@ -289,7 +289,7 @@ public sealed class ExtensionTests
         Assert.Contains("virtual time", await hover.TextContentAsync(), StringComparison.Ordinal);
         await keys.InsertTextAsync("\nclass Clock : IStateMachine { public void Receive(INode node, Message message) => node.Note($\"{DateTime.Now}\"); }");
         await page.Locator(".squiggly-warning").First.WaitForAsync(Attached);
-        await window.ScrollToAsync(page.Locator(".cell-status-item", new() { HasText = "Out of date" }).First);
+        await window.ScrollToAsync(window.Text.Locator(".course-stale").First);
 
         var routeLink = window.Text.GetByRole(AriaRole.Link, new() { Name = "5. Overload and retries" }).First;
         await (await window.ScrollToAsync(routeLink)).ClickAsync();

@@ -19,7 +19,9 @@ public sealed class OpeningTests
         await window.Row("Continue").Filter(new() { HasText = "One evening" }).WaitForAsync();
         await window.Row("The full course").WaitForAsync();
         await RunTheFirstExperimentAsync(window);
-        await window.Page.Keyboard.PressAsync("Escape");
+        var heading = await window.ScrollToAsync(window.Text.Locator("h2", new() { HasText = "1. Idempotency" }), -1);
+        await heading.ClickAsync(new() { Position = new() { X = 5, Y = 5 } });
+        await window.Page.Locator(".statusbar").GetByText("Cell 4 of").WaitForAsync();
         await window.Page.Keyboard.PressAsync("Control+End");
         await window.Row("Continue").Filter(new() { HasText = "00 Start here" }).ClickAsync();
         await window.Page.Locator(".tab.active", new() { HasText = "00-start-here" }).WaitForAsync();
@@ -71,7 +73,6 @@ public sealed class OpeningTests
             .ToBeInViewportAsync(new() { Ratio = 0.9f, Timeout = (float)Patience.Limit.TotalMilliseconds });
         await AttackedPayment.LoseResponseAsync(panel);
         await panel.Locator("[data-tone=win]").WaitForAsync();
-        await window.Page.Keyboard.PressAsync("Control+1");
     }
 
     // As on a slow machine, the extension's request to fold and its later messages wait, until resume() is called.
