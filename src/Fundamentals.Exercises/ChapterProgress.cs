@@ -24,7 +24,11 @@ public sealed record ChapterProgress(string Chapter, ImmutableArray<ExerciseProg
             var unsolved = count - solved;
             var tick = unsolved == 0 || HasEarlierTick ? $"{StatusText.Icon(CheckStatus.Solved)} " : "";
             if (unsolved > 0 && HasEarlierTick)
-                return $"{tick}{Chapter}: Finished in an earlier edition; {unsolved} new exercise{(unsolved == 1 ? "" : "s")}";
+            {
+                var exercises = unsolved == 1 ? "exercise" : "exercises";
+                return $"{tick}{Chapter}: Finished in an earlier edition; {unsolved} new {exercises}";
+            }
+
             return $"{tick}{Chapter}: {solved} of {count} {(Optional.Any() ? "core " : "")}exercises solved";
         }
     }

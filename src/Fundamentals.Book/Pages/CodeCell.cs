@@ -91,9 +91,10 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
             ? string.Empty
             : $"<div class=\"outputs{(answersQuestion ? " folded" : string.Empty)}\" role=\"group\" aria-label=\"Output of {Name}\">\n{Outputs}</div>\n";
         var code = $"{input}\n<div class=\"tools\"></div>\n";
+        var classes = IsOutputFirst ? $"cell {OutputFirstTag}" : "cell";
         var answer = (answersQuestion ? Question() : string.Empty) + results;
         return $"""
-            <div class="cell{(IsOutputFirst ? $" {OutputFirstTag}" : string.Empty)}" role="group"{anchor} data-key="{Html.Escape(Key)}" aria-label="{Name}"{Host?.ToAttributes()}>
+            <div class="{classes}" role="group"{anchor} data-key="{Html.Escape(Key)}" aria-label="{Name}"{Host?.ToAttributes()}>
             {label}
             {(IsOutputFirst ? answer + code : code + answer)}</div>
 

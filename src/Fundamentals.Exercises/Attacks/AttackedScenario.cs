@@ -17,17 +17,8 @@ internal sealed class AttackedScenario
         _runs = new SearchRuns(Judge, without: [], new SearchStatus(), CancellationToken.None);
         Calm = RunWithoutFaults(new SharedVariables(scenario));
         Scale = new TimeScale(Calm.Simulation);
-        if (Calm.Failure is not null)
-            return;
-        if (!Calm.Simulation.StoppedOnTime)
-        {
-            throw new ArgumentException(
-                "End the scenario with sim.RunFor(10.Seconds) or the like, so that retries and late messages get their turn.",
-                nameof(scenario));
-        }
-
-        if (Calm.Simulation.Trace.Invariants is null)
-            throw new ArgumentException("Give the scenario a rule to break, with sim.Never or sim.Eventually.", nameof(scenario));
+        if (Calm.Failure is null && FindMistake(Calm.Simulation) is { } advice)
+            throw new ArgumentException(advice, nameof(scenario));
 
         string? Judge(Simulation sim)
         {
@@ -45,6 +36,14 @@ internal sealed class AttackedScenario
 
     public Trial Run(IEnumerable<ScheduledFault> faults, Action<Simulation>? prepare) =>
         _runs.Run(seed: 0, new FaultSchedule(faults) { RunLength = Scale.RunLength }, prepare);
+
+    private static string? FindMistake(Simulation calm) => calm switch
+    {
+        { StoppedOnTime: false } =>
+            "End the scenario with sim.RunFor(10.Seconds) or the like, so that retries and late messages get their turn.",
+        { Trace.Invariants: null } => "Give the scenario a rule to break, with sim.Never or sim.Eventually.",
+        _ => null,
+    };
 
     private static InvalidOperationException DeclaredOutside(string variable) => new(
         $"Declare “{variable}” inside the service that uses it. Outside the scenario, it would survive every crash, "

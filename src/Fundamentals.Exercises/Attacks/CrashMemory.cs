@@ -30,7 +30,8 @@ internal sealed class CrashMemory
             .Where(happened => happened.Detail is FaultChange { Begins: true, Fault.Kind: FaultKind.Crash })
             .Select(happened => happened.Node)
             .ToHashSet(StringComparer.Ordinal);
-        return _sim.Nodes.Where(node => crashed.Contains(node.Name) && _atStart.ContainsKey(node.Name)).SelectMany(Describe);
+        var services = _sim.Nodes.Where(node => crashed.Contains(node.Name) && _atStart.ContainsKey(node.Name));
+        return services.SelectMany(Describe);
     }
 
     private static List<CapturedVariable> VariablesOf(Node node)

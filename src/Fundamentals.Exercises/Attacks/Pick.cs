@@ -29,7 +29,9 @@ internal sealed record Pick(FaultKind Kind, string Message, string Node = "", bo
     {
         try
         {
-            return JsonNode.Parse(token) is JsonArray { Count: 4 } parts && Enum.TryParse<FaultKind>($"{parts[0]}", out var kind)
+            if (JsonNode.Parse(token) is not JsonArray { Count: 4 } parts)
+                return null;
+            return Enum.TryParse<FaultKind>($"{parts[0]}", out var kind)
                 ? new Pick(kind, $"{parts[1]}", $"{parts[2]}", parts[3]?.GetValueKind() is JsonValueKind.True)
                 : null;
         }

@@ -75,12 +75,16 @@ internal sealed partial class AnswerThread(Action work, int maxWork, int maxWait
 
     private StopReason? Accompany(Thread thread, Func<long>? progress)
     {
-        var (worked, waited, events, stalled) = (0, 0, 0L, 0);
+        var worked = 0;
+        var waited = 0;
+        var stalled = 0;
+        var events = 0L;
         while (!thread.Join(BetweenLooks))
         {
             if (progress?.Invoke() is { } current && current != events)
             {
-                (worked, waited, events, stalled) = (0, 0, current, 0);
+                worked = waited = stalled = 0;
+                events = current;
                 continue;
             }
 

@@ -101,7 +101,8 @@ public sealed class Cell
     /// <summary>Returns the cell with one entry of its metadata replaced.</summary>
     internal Cell WithMetadata(string key, JsonNode value)
     {
-        var (copy, metadata) = (ToJson(), Metadata);
+        var copy = ToJson();
+        var metadata = Metadata;
         metadata[key] = value;
         copy["metadata"] = metadata;
         return new Cell(copy, Kind, Source);

@@ -33,7 +33,9 @@ public sealed record FigurePicture(string Png, string FigureHash, string DrawnBy
     public static FigurePicture? In(MimeBundle bundle)
     {
         ArgumentNullException.ThrowIfNull(bundle);
-        if (bundle.TextOf(MimeBundle.Png) is not { } png || !bundle.Metadata.TryGetValue(Own, out var own) || !bundle.Metadata.TryGetValue(MimeBundle.Png, out var size) || !IsPng(png))
+        if (bundle.TextOf(MimeBundle.Png) is not { } png || !IsPng(png))
+            return null;
+        if (!bundle.Metadata.TryGetValue(Own, out var own) || !bundle.Metadata.TryGetValue(MimeBundle.Png, out var size))
             return null;
         return own is JsonObject && own["figure"] is JsonValue hash && own["drawnBy"] is JsonValue drawnBy && size is JsonObject
             ? new FigurePicture(png.Trim(), hash.ToString(), drawnBy.ToString(), Number(size["width"]), Number(size["height"]))

@@ -67,7 +67,8 @@ internal static class StillWaiting
 
     private static Finding? TellOfHandler(TraceEvent lastStep, FailedRun run)
     {
-        var (step, delays) = (lastStep, 0);
+        var step = lastStep;
+        var delays = 0;
         while (step is { Kind: TraceKind.Timer, Cause: > 0 })
         {
             step = run.EventOf(step.Cause);

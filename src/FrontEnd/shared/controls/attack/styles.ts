@@ -1,6 +1,7 @@
 // Red and green are the outcome map's. A win is neither, because the reader succeeded and the design failed.
 export const ATTACK_STYLES = `
-.attack { display: flex; flex-wrap: wrap; grid-column: 1 / -1; align-items: center; gap: 0.25em 0.5em; padding-block: 0.15em; }
+.attack { display: flex; flex-wrap: wrap; grid-column: 1 / -1; align-items: center; gap: 0.25em 0.5em; }
+.attack { padding-block: 0.15em; }
 .attack p { margin: 0; }
 .aim { flex: 1 1 14em; font-size: 1.08em; }
 .aim b { color: var(--task); }

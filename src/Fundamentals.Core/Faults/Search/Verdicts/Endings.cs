@@ -76,7 +76,8 @@ internal sealed class Endings
             .ToList();
         if (states.Count <= MaxTextsPerPart)
             return string.Join(", ", states);
-        var (commonest, rarest) = (states.Take(StatesAtEachEnd), states.TakeLast(StatesAtEachEnd));
+        var commonest = states.Take(StatesAtEachEnd);
+        var rarest = states.TakeLast(StatesAtEachEnd);
         return $"{string.Join(", ", commonest.Concat(rarest))}, and has {states.Count - (2 * StatesAtEachEnd)} other "
             + "final states. To see them all, let Show report less";
     }
