@@ -82,7 +82,8 @@ public sealed class WorkspaceFeatureTests
         await window.Page.GetByText("read-only editor").First.WaitForAsync(Attached);
 
         await window.OpenFileAsync("01-fallacies.ipynb");
-        await (await window.ScrollToAsync(window.Text.Locator(".ask button").First)).ClickAsync();
+        var guess = window.Text.Locator(".ask button", new() { HasText = "about half of them" });
+        await (await window.ScrollToAsync(guess)).ClickAsync();
         var saved = await window.SavedAsync("01-fallacies.ipynb",
             notebook => !notebook.Cells.First(cell => cell.Metadata.ContainsKey("answer")).Outputs.IsEmpty);
         Assert.Single(saved.Cells, cell => cell.Metadata.ContainsKey("answer") && !cell.Outputs.IsEmpty);

@@ -33,7 +33,7 @@ export class Role {
     this.#winningPicks = picks;
     this.#hasFix = false;
     if (isReplay) return { tone: "harm", text: `The same faults break this code: ${finding}` };
-    return { tone: "win", text: `${isFromSearch ? "The search" : "You"} broke ${victim}: ${finding} Can you fix that?` };
+    return { tone: "win", text: `${isFromSearch ? "The search" : "You"} broke ${victim}: ${finding}` };
   }
 
   #judgeSurvival(picks: string): Feedback {
