@@ -30,7 +30,7 @@ public sealed class LiveAttackTests(LiveEngine engine)
         await Expect(panel.Locator(".chip")).ToHaveCountAsync(2);
         await panel.GetByRole(AriaRole.Button, new() { Name = "Copy as C#" }).ClickAsync();
         await Expect(panel.Locator(".menu pre")).ToContainTextAsync("sim.Never(\"Ann pays twice\", () => ledger.Count > 1);");
-        Assert.Empty(await Axe.ComplaintsAsync(open, "attack"));
+        Assert.Empty(await Axe.ComplaintsAroundControlsAsync(open, "attack"));
         Assert.Empty(open.Problems);
     }
 

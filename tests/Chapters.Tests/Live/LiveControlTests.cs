@@ -97,7 +97,7 @@ public sealed class LiveControlTests(LiveEngine engine)
 
         await Expect(panel.Locator(".value")).ToHaveTextAsync("4 each");
         await Expect(panel.Locator(".outdated")).ToHaveCountAsync(0);
-        Assert.Empty(await Axe.ComplaintsAsync(open, "controls"));
+        Assert.Empty(await Axe.ComplaintsAroundControlsAsync(open, "controls"));
     }
 
     [Theory]
