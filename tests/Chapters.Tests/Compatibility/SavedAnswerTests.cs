@@ -10,9 +10,12 @@ namespace Chapters.Tests.Compatibility;
 [Collection(Releases.Collection)]
 public sealed partial class SavedAnswerTests(Releases releases)
 {
-    /// <summary>Gets the released chapters whose code has changed since.</summary>
+    /// <summary>Gets the released chapters whose code has changed since. The tour has no exercises.</summary>
     public static TheoryData<string, string> Chapters =>
-        [.. Releases.NotebooksIn(Releases.WithBook, "", ("a566b0b", "00-start-here")).Where(row => HasChanged(row.Data))];
+    [
+        .. Releases.NotebooksIn(Releases.WithBook, "", ("a566b0b", "00-start-here"))
+            .Where(row => $"{row.Data.Item2}.ipynb" != Book.Tour && HasChanged(row.Data)),
+    ];
 
     // Compiling is enough, because ReleasedNotebookTests runs the same answers and compares their verdicts.
     [Theory]
