@@ -53,7 +53,7 @@ public sealed class ToolTests(InstalledTool tool) : IDisposable
         using (var tests = new ProgramRun("dotnet", testOneTicket, shop))
         {
             var (exitCode, output, _) = await tests.EndAsync();
-            Assert.True(exitCode == 2 && output.Contains("charged 2 times") && output.Contains("failed: 2"), output);
+            Assert.True(exitCode == 2 && output.Contains("charged 2 times") && output.Contains("failed: 4"), output);
         }
 
         using (var server = new ProgramRun("dotnet", ["run", "--project", "Shop", "--urls", $"http://127.0.0.1:{port}"], shop))
