@@ -190,6 +190,45 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         isAllowed.ToString()
         """));
 
+    // Without our defenses in front of it, the handler gets enough failures to open its own breaker.
+    [Theory]
+    [InlineData("Recommend(worker)")]
+    [InlineData("bulkhead.Execute(worker, caller => breaker.Execute(caller, Recommend))")]
+    public async Task TryRecommend_OnOneClientWithTheStandardHandler_FallsBackAndRecovers(string call)
+    {
+        var source = chapter.Source("recommend");
+        var tryRecommend = source[..source.IndexOf("// The timeout that", StringComparison.Ordinal)]
+            .Edit("TryRecommend(Caller caller", "TryRecommendWith(HttpClient http, Caller caller")
+            .Edit("var status = await caller.Call<HttpStatusCode>(\"Recommendations\", \"titles\", timeout);", """
+                using var timer = new CancellationTokenSource(timeout, caller.Time);
+                var status = (await http.GetAsync("http://titles/", timer.Token)).StatusCode;
+                """);
+
+        Assert.Equal("False, then True", await chapter.RunAsync($$"""
+            {{StandardClient.Cell}}
+            {{tryRecommend}}
+
+            var outage = new Simulation(seed: 1, new() { Trace = false });
+            outage.AddService("titles", app => app.MapGet("/", _ => HttpReply.Of(outage.Now < 20.Seconds ? 500 : 200)));
+            var shopper = outage.AddUser("worker", async worker =>
+            {
+                var http = CreateStandardClient(worker);
+                var bulkhead = new Bulkhead(maxCalls: 3);
+                var breaker = new SimpleBreaker(failureThreshold: 5, breakDuration: 5.Seconds);
+                Task<bool> Recommend(Caller caller) => TryRecommendWith(http, caller, 1.Seconds);
+                var during = await Task.WhenAll(Enumerable.Range(0, 300).Select(async page =>
+                {
+                    await worker.Delay(page * 50.Milliseconds);
+                    return await {{call}};
+                }));
+                await worker.Delay(20.Seconds);
+                return $"{during.Contains(true)}, then {await {{call}}}";
+            });
+            outage.RunUntilIdle();
+            shopper.Result
+            """));
+    }
+
     [Theory]
     [InlineData("cures-chart", "limit: 100", "limit: 300", "a bounded queue: the shop is still down")]
     [InlineData("phi-price", "minDeviationMs: 10", "minDeviationMs: 100", "2.82 s       0.2")]

@@ -64,6 +64,44 @@ public sealed class ObservabilityChapterTests(ObservabilityChapterTests.Chapter 
         })
         """));
 
+    // The bank fails each order's first attempt, so each log line is written after a retry on the shared client.
+    [Fact]
+    public async Task OrderConsumer_TwiceAtOnceOnOneClientWithTheStandardHandler_LogsEachOrderInItsTrace() =>
+        Assert.Equal("order 1 in trace 1, order 2 in trace 2", await chapter.RunAsync($$"""
+            {{StandardClient.Cell}}
+
+            class HttpPayments(HttpClient http) : IPayments
+            {
+                public Task Charge(Order order, CancellationToken token) =>
+                    http.GetStringAsync($"http://bank/{order.Id}", token);
+            }
+
+            OrderMessage CreateMessage(int id) =>
+                new(new(id, "EUR", default), new() { ["traceparent"] = $"00-{id:x32}-{id:x16}-01" });
+
+            string ProcessTwoOrders()
+            {
+                var sim = new Simulation(seed: 1);
+                using var source = new ActivitySource("Two at once");
+                using var spans = sim.RecordSpans(source);
+                using var logs = sim.RecordLogs();
+                var seen = new HashSet<string?>();
+                sim.AddService("bank", app =>
+                    app.MapGet("/{order}", request => HttpReply.Of(seen.Add(request.RouteValue("order")) ? 503 : 200)));
+                sim.AddUser("payment", app =>
+                {
+                    var payments = new HttpPayments(CreateStandardClient(app));
+                    var consumer = new OrderConsumer(source, payments, logs.Of("payment"), app.Time);
+                    return Task.WhenAll(new[] { 1, 2 }.Select(id => consumer.Process(CreateMessage(id), default)));
+                });
+                sim.RunUntilIdle();
+                var lines = logs.Lines
+                    .Select(line => $"order {line.Fields["OrderId"]} in trace {line.Trace.ToString()[^1]}");
+                return string.Join(", ", lines.Order());
+            }
+            ProcessTwoOrders()
+            """));
+
     [Theory]
     [InlineData("00", "Relay")]
     [InlineData("01", "Relay")]

@@ -1,11 +1,13 @@
-using Microsoft.Extensions.DependencyInjection;
-
 namespace Chapters.Tests.Advice;
 
 /// <summary>Chapter 01's payment call never reports a charged card as declined.</summary>
 [Trait("Runs", "InCi")]
 public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassFixture<PaymentCallTests.Chapter>
 {
+    private string PayOnSharedClient => chapter.Source("buy-run")
+        .Edit("Pay(Caller shop", "PayWith(HttpClient http")
+        .Edit("using var http = shop.Http(timeout: 200.Milliseconds);", "");
+
     [Theory]
     [InlineData(200, "Paid after 1")]
     [InlineData(402, "Declined after 1")]
@@ -89,19 +91,12 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
         Assert.Equal("Unknown", result);
     }
 
-    // The handler retries three times by default, as chapter 08 says. Its jitter can't use up a total of five minutes.
+    // The handler retries three times by default, as chapter 08 says.
     [Fact]
     public async Task Pay_TwiceAtOnceOnOneClientWithTheStandardHandler_KeepsEachKeyAndIsUnknownAfterATimeout()
     {
-        var pay = chapter.Source("buy-run")
-            .Edit("Pay(Caller shop", "PayWith(HttpClient http")
-            .Edit("using var http = shop.Http(timeout: 200.Milliseconds);", "");
-
-        // Cells can't reference the handler's library, so the test hands the client over.
-        var create = CreateStandardClient;
-        AppContext.SetData(nameof(CreateStandardClient), create);
         var result = await chapter.RunAsync($$"""
-            {{pay}}
+            {{PayOnSharedClient}}
 
             var keysSeen = new List<string>();
             var slowDay = new Simulation(seed: 1);
@@ -113,8 +108,7 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
             }));
             var buyer = slowDay.AddUser("shop", async shop =>
             {
-                var create = (Func<TimeProvider, HttpMessageHandler, HttpClient>)AppContext.GetData("CreateStandardClient")!;
-                var http = create(shop.Time, new SimulatedHttpHandler(shop, 5.Minutes));
+                var http = CreateStandardClient(shop);
                 return string.Join(' ', await Task.WhenAll(PayWith(http, "order 7"), PayWith(http, "order 8")));
             });
             slowDay.RunUntilIdle();
@@ -124,24 +118,47 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
         Assert.Equal("Unknown Unknown: [order 7, 4] [order 8, 4]", result);
     }
 
+    // The outage outlasts the handler's four attempts, so the chapter's loop has to retry on top of them.
+    [Theory]
+    [InlineData("IdempotentPaymentApi", "Paid Paid, each charged once: True")]
+    [InlineData("PaymentApi", "Paid Paid, each charged once: False")]
+    public async Task PayWithRetries_TwiceAtOnceOnOneClientWithTheStandardHandler_NeedsOnlyTheKeyCheck(
+        string api, string expected)
+    {
+        var payWithRetries = chapter.Source("retry-loop")
+            .Edit("PayWithRetries(Caller shop", "RetryWith(Caller shop, HttpClient http")
+            .Edit("Pay(shop", "PayWith(http");
+
+        Assert.Equal(expected, await chapter.RunAsync($$"""
+            {{PayOnSharedClient}}
+            {{payWithRetries}}
+
+            var outage = new Simulation(seed: 1);
+            outage.AddDurableService("payment", {{api}});
+            outage.Network.Install(message =>
+                message.From == "payment" && outage.Now < 2.Minutes ? DeliveryDecision.Drop() : null);
+            var buyer = outage.AddUser("shop", async shop =>
+            {
+                var http = CreateStandardClient(shop);
+                var results = await Task.WhenAll(RetryWith(shop, http, "order 7"), RetryWith(shop, http, "order 8"));
+                return string.Join(' ', results);
+            });
+            outage.RunUntilIdle();
+            var charges = outage.StateOf<Payments>("payment")!.Charges;
+            $"{buyer.Result}, each charged once: {charges.Order().SequenceEqual(["order 7", "order 8"])}"
+            """));
+    }
+
     [Fact]
     public async Task PaymentResult_NameUsedBySavedEdits_MeansUnknown() =>
         Assert.Equal("Unknown", await chapter.RunAsync("PaymentResult.TimedOut.ToString()"));
-
-    private static HttpClient CreateStandardClient(TimeProvider clock, HttpMessageHandler network)
-    {
-        var services = new ServiceCollection().AddSingleton(clock);
-        services.AddHttpClient("payment")
-            .ConfigurePrimaryHttpMessageHandler(() => network)
-            .AddStandardResilienceHandler(options => options.TotalRequestTimeout.Timeout = TimeSpan.FromMinutes(5));
-        return services.BuildServiceProvider().GetRequiredService<IHttpClientFactory>().CreateClient("payment");
-    }
 
     public sealed class Chapter() : ReaderSession("01-fallacies.ipynb")
     {
         public override async ValueTask InitializeAsync()
         {
-            await RunCellsAsync("setup", "simulate", "world-run", "buy-run", "retry-loop", "key-check");
+            await RunCellsAsync("setup", "simulate", "world-run", "payment-api", "buy-run", "retry-loop", "key-check");
+            await RunAsync(StandardClient.Cell);
             await RunAsync("""
                 string PayOnce(Func<Client, string, Task<PaymentResult>> pay, Func<HttpCall, HttpReply> handler)
                 {

@@ -256,6 +256,65 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
         })
         """));
 
+    // 300 overlapping calls are enough to open the handler's breaker, which throws an exception of its own.
+    [Theory]
+    [InlineData("GetPrice", 200, "fresh")]
+    [InlineData("GetPrice", 503, "the list price")]
+    [InlineData("LoadPart", 200, "fresh")]
+    [InlineData("LoadPart", 503, "cached")]
+    public async Task Listing_OnOneClientWithTheStandardHandler_AnswersEveryCallerInTime(
+        string function, int status, string expected)
+    {
+        var getPrice = chapter.Source("price")
+            .Edit("GetPrice(Caller app", "GetPriceWith(HttpClient http, Caller app")
+            .Edit("app.Call<string>(\"discounts\", \"Ann\"", "http.GetStringAsync(\"http://api/\"");
+        var degrading = chapter.Source("degrading");
+        var loadPart = degrading[degrading.IndexOf("async Task", StringComparison.Ordinal)..]
+            .Edit("LoadPart(Caller shop", "LoadPartWith(HttpClient http, Caller shop")
+            .Edit("shop.Call<string>(service.Name, \"book 7\"", "http.GetStringAsync(\"http://api/\"");
+        var call = function == "GetPrice"
+            ? "GetPriceWith(http, shop, 250.Milliseconds, default)"
+            : "LoadPartWith(http, shop, reviews, default)";
+
+        Assert.Equal(expected, await chapter.RunAsync($$"""
+            {{StandardClient.Cell}}
+            {{getPrice}}
+            {{loadPart}}
+
+            var busyDay = CreateSimulation();
+            busyDay.AddService("api", app =>
+                app.MapGet("/", _ => {{status}} == 200 ? HttpReply.OfText("fresh") : HttpReply.Of({{status}})));
+            var pages = busyDay.AddUser("shop", async shop =>
+            {
+                var http = CreateStandardClient(shop);
+                var reviews = new Dependency("reviews");
+                var results = await Task.WhenAll(Enumerable.Range(0, 300).Select(async page =>
+                {
+                    await shop.Delay(page * 10.Milliseconds);
+                    var start = shop.Now;
+                    var result = await {{call}};
+                    return shop.Now - start > 250.Milliseconds ? "late" : result;
+                }));
+                return string.Join(", ", results.Distinct());
+            });
+            busyDay.RunUntilIdle();
+            pages.Result
+            """));
+    }
+
+    // A timer refuses a negative timeout, except that it takes -1 ms to mean no timeout.
+    [Theory]
+    [InlineData(-1)]
+    [InlineData(-20)]
+    public async Task GetPrice_WithLessTimeLeftThanItsMargin_FallsBack(int timeoutMs) =>
+        Assert.Equal("the list price", await chapter.RunAsync($"""
+            var rush = CreateSimulation();
+            rush.AddService("discounts", DiscountService);
+            var price = rush.AddUser("price", app => GetPrice(app, ({timeoutMs}).Milliseconds, default));
+            rush.RunUntilIdle();
+            price.Result
+            """));
+
     [Fact]
     public async Task LoadPart_WhileAnotherDependencyIsDown_StillRetries() =>
         Assert.Equal("fresh", await chapter.RunAsync("""
