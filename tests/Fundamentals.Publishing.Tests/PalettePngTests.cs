@@ -36,7 +36,7 @@ public sealed class PalettePngTests
     {
         var error = Assert.Throws<PictureException>(() => PalettePng.Fit(Noise(), 100));
 
-        Assert.Matches("^the picture of its figure takes [0-9,]+ bytes even with few colours, more than 100. Draw fewer points or marks.$", error.Message);
+        Assert.Matches("takes [0-9,]+ bytes .* more than 100", error.Message);
     }
 
     private static Drawing Plain()

@@ -1,6 +1,8 @@
 namespace Fundamentals.Faults;
 
-/// <summary>Puts faults into words for verdicts, logs and pictures. <see cref="Fault.ToString"/> is a short label.</summary>
+/// <summary>
+/// Puts faults into words for verdicts, logs and pictures. <see cref="Fault.ToString"/> is a short label.
+/// </summary>
 internal static class FaultWords
 {
     /// <summary>Says what a fault does, when and for how long, as a sentence without its period.</summary>

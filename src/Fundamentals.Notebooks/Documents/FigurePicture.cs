@@ -29,7 +29,7 @@ public sealed record FigurePicture(string Png, string FigureHash, string DrawnBy
     /// <summary>Gets how many bytes the picture takes as a file.</summary>
     public int ByteCount => Convert.FromBase64String(Png).Length;
 
-    /// <summary>Finds the picture of a figure in a bundle. Returns null if it's missing, damaged or names no figure.</summary>
+    /// <summary>Finds a figure's picture in a bundle, or null if it's missing, damaged or names no figure.</summary>
     public static FigurePicture? In(MimeBundle bundle)
     {
         ArgumentNullException.ThrowIfNull(bundle);

@@ -26,7 +26,8 @@ internal static class PalettePng
                 return png;
         }
 
-        throw new PictureException($"the picture of its figure takes {png.Length:N0} bytes even with few colours, more than {maxBytes:N0}. Draw fewer points or marks.");
+        throw new PictureException($"the picture of its figure takes {png.Length:N0} bytes even with few colours, "
+            + $"more than {maxBytes:N0}. Draw fewer points or marks.");
     }
 
     private static byte[] Encode(Drawing drawing, uint colors)

@@ -45,7 +45,8 @@ public sealed partial class Ticket01
     [InlineData("visa", 1500)]
     public Task A_second_try_with_another_card_or_price_charges_once(string card, int priceCents) => Scenario.Run(world =>
     {
-        var (ann, maya) = (world.Customer("Ann"), world.Customer("Maya"));
+        var ann = world.Customer("Ann");
+        var maya = world.Customer("Maya");
         var purchase = ann.NewPurchase() with { Card = "visa" };
         world.Network.Break(Service.Payments, Fault.LosesTheResponse);
         ann.TryBuy(purchase);
@@ -57,7 +58,8 @@ public sealed partial class Ticket01
         world.Settle();
 
         var charges = world.Network.Outside.Charges.Count(charge => !charge.IsRefunded);
-        world.Require(charges <= 1, $"Ann placed one order and was charged {charges} times.{world.Network.KeyNote(purchase)}");
+        world.Require(
+            charges <= 1, $"Ann placed one order and was charged {charges} times.{world.Network.KeyNote(purchase)}");
     });
 
     [Fact]

@@ -58,8 +58,10 @@ public sealed partial class Ticket03
     [Fact]
     public Task A_copy_that_may_be_paid_for_is_not_sold_again() => Scenario.ForEach(UnknownOutcomes, (world, fault) =>
     {
-        var (ann, bob) = (world.Customer("Ann"), world.Customer("Bob"));
-        var (annsPurchase, bobsPurchase) = (ann.NewPurchase(), bob.NewPurchase());
+        var ann = world.Customer("Ann");
+        var bob = world.Customer("Bob");
+        var annsPurchase = ann.NewPurchase();
+        var bobsPurchase = bob.NewPurchase();
         world.SetStock(1);
         world.Network.Break(Service.Payments, fault, containing: annsPurchase.Card);
 

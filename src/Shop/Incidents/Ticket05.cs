@@ -23,7 +23,8 @@ public sealed partial class Ticket05
     [Fact]
     public Task An_order_ships_although_a_worker_is_busy_with_an_earlier_one() => Scenario.ForEachStep(world =>
     {
-        var (ann, bob) = (world.Customer("Ann"), world.Customer("Bob"));
+        var ann = world.Customer("Ann");
+        var bob = world.Customer("Bob");
         world.Steps.PauseBefore(step => step is { IsByWorker: true, IsChange: true });
 
         ann.Buy(ann.NewPurchase());

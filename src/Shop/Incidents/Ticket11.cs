@@ -5,6 +5,8 @@ namespace Incidents;
 /// <summary>"Where is my order?"</summary>
 public sealed class Ticket11
 {
+    private static readonly Fault[] FailedPayments = [Fault.Fails(402), Fault.Fails(503)];
+
     [Fact]
     public Task A_customer_sees_each_new_order_while_the_replica_lags() => Scenario.Run(world =>
     {
@@ -27,7 +29,7 @@ public sealed class Ticket11
     });
 
     [Fact]
-    public Task A_customer_sees_an_unpaid_order_too() => Scenario.ForEach([Fault.Fails(402), Fault.Fails(503)], (world, fault) =>
+    public Task A_customer_sees_an_unpaid_order_too() => Scenario.ForEach(FailedPayments, (world, fault) =>
     {
         var ann = world.Customer("Ann");
         var purchase = ann.NewPurchase();
@@ -38,7 +40,8 @@ public sealed class Ticket11
 
         var status = world.StatusOf(purchase);
         world.Require(
-            status is null || page.Body is JsonArray { Count: 1 }, $"Ann's order is {status}, but her page doesn't list it.");
+            status is null || page.Body is JsonArray { Count: 1 },
+            $"Ann's order is {status}, but her page doesn't list it.");
     });
 
     [Fact]

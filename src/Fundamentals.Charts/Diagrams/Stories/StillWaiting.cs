@@ -21,7 +21,8 @@ internal static class StillWaiting
             return [];
         var traffic = new Traffic(whole);
         var unserved = users.Select(user => AttemptsOf(user, traffic))
-            .Where(attempts => attempts is [.., var last] && ResponseTo(last, traffic) is null or { Message.Body: Refusal });
+            .Where(attempts => attempts is not [])
+            .Where(attempts => ResponseTo(attempts[^1], traffic) is null or { Message.Body: Refusal });
         return [.. unserved.Take(MaxTold).Select(attempts => TellOfUser(attempts, traffic))];
     }
 
