@@ -21,3 +21,9 @@ public sealed partial class Ticket06;
 
 [Trait("Runs", "InCi")]
 public sealed partial class Ticket07;
+
+[Trait("Runs", "InCi")]
+public sealed partial class Ticket08;
+
+[Trait("Runs", "InCi")]
+public sealed partial class Ticket09;

@@ -1,7 +1,7 @@
 namespace Incidents;
 
 /// <summary>The database spikes once a minute.</summary>
-public sealed class Ticket08
+public sealed partial class Ticket08
 {
     private const int Visitors = 10;
 

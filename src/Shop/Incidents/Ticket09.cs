@@ -1,7 +1,7 @@
 namespace Incidents;
 
 /// <summary>The old price comes back.</summary>
-public sealed class Ticket09
+public sealed partial class Ticket09
 {
     private const string Page = "/products/1";
 

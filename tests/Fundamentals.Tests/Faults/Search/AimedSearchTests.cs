@@ -10,6 +10,7 @@ public sealed class AimedSearchTests
     private enum Design { Retries, RemembersInMemory, AtMostOnce, UsesAKey, Refuses }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public void Run_ARestartedServiceThatTrustsALaggingCache_IsFound()
     {
         var search = FaultSearch.Run(sim =>

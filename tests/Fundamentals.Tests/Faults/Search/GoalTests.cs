@@ -9,6 +9,7 @@ public sealed class GoalTests
     [InlineData(18.1, false, false)]
     [InlineData(20, true, false)]
     [InlineData(20, false, true)]
+    [Trait("Runs", "InCi")]
     public void Run_ThatEndsInTheMiddleOfAJob_Passes(double seconds, bool isEndlessLoop, bool statesGoalLast)
     {
         var search = Searches.Run(sim =>
