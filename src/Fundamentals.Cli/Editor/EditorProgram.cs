@@ -18,7 +18,7 @@ internal sealed record EditorProgram(string File)
     /// <summary>Gets advice for a window in the wrong editor or profile, which the command can't detect.</summary>
     public string IfCourseViewIsMissing(string workspace) => $"""
         The editor is {File}. To use another one, pass --editor.
-        If it has no Course view, it may be using another profile.
+        If it has a Course view, you're done. If not, it may be using another profile.
         {ExtensionPackage.StepsInEditor(workspace, Repository.Own)}
         """;
 
