@@ -29,6 +29,9 @@ internal interface ITestDatabase : IDisposable
     /// <summary>Tells whether a command is running outside the thread pool.</summary>
     bool IsBusy() => false;
 
+    /// <summary>Checks that the commands that <see cref="IsBusy"/> took for blocked still are.</summary>
+    bool ConfirmIdle() => true;
+
     /// <summary>Lets one command go on that was waiting for a lock that's now free.</summary>
     bool WakeWaitingWriter() => false;
 

@@ -10,6 +10,8 @@ internal sealed class PostgresDatabase : ITestDatabase
 {
     private readonly ConcurrentDictionary<NpgsqlConnection, bool> _connections = [];
     private readonly NpgsqlConnection _monitor;
+    private string _activeProcesses = "";
+    private string? _blockedCommands;
 
     public PostgresDatabase(bool hasSeparateReplica)
     {
@@ -38,22 +40,31 @@ internal sealed class PostgresDatabase : ITestDatabase
 
     public void Watch(DbConnection connection) => _connections.TryAdd((NpgsqlConnection)connection, true);
 
-    // A command that waits for a paused transaction's lock isn't busy. A deadlock is, until the server breaks it.
+    // A command that waits for a paused transaction's lock isn't busy. Asking the server stirs the thread pool, which
+    // the scheduler takes for work, so this relies on the last answer, and ConfirmIdle asks again afterward.
     public bool IsBusy()
     {
         try
         {
-            var active = _connections.Keys.Where(IsActive).Select(connection => connection.ProcessID).ToList();
-            return active.Count > 0 && Query(_monitor, $"""
-                SELECT bool_and(pg_blocking_pids(pid) <> ARRAY[]::int[]) AND NOT bool_and(pg_blocking_pids(pid) <@ pids)
-                FROM (SELECT ARRAY[{string.Join(',', active)}] AS pids) AS active, unnest(pids) AS pid
-                """) is false;
+            var active = string.Join(',', _connections.Keys.Where(IsActive).Select(connection => connection.ProcessID));
+            if (active == _activeProcesses && _blockedCommands is not null)
+                return false;
+            _activeProcesses = active;
+            _blockedCommands = FindBlockedCommands();
+            return true;
         }
         catch (Exception error) when (error is InvalidOperationException or NullReferenceException)
         {
             // A connection was just opening or closing on another thread.
             return true;
         }
+    }
+
+    public bool ConfirmIdle()
+    {
+        var assumed = _blockedCommands;
+        _blockedCommands = FindBlockedCommands();
+        return _blockedCommands == assumed;
     }
 
     public void Dispose() => _monitor.Dispose();
@@ -76,6 +87,15 @@ internal sealed class PostgresDatabase : ITestDatabase
         });
         return connection;
     }
+
+    // Identifies the active commands by their start times, or returns null if one of them can still make progress.
+    // In a deadlock, one can, because the server will break it.
+    private string? FindBlockedCommands() => _activeProcesses is "" ? "" : Query(_monitor, $"""
+        SELECT string_agg(query_start::text, ',' ORDER BY pid)
+        FROM (SELECT ARRAY[{_activeProcesses}] AS pids) AS active, unnest(pids) AS pid
+        LEFT JOIN pg_stat_activity USING (pid)
+        HAVING bool_and(pg_blocking_pids(pid) <> ARRAY[]::int[]) AND NOT bool_and(pg_blocking_pids(pid) <@ pids)
+        """) as string;
 
     // A standby that is catching up cancels the queries that are in its way.
     private void WaitForStandby(string condition) => SpinWait.SpinUntil(() =>

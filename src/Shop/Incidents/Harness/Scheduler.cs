@@ -89,7 +89,7 @@ internal sealed class Scheduler(ITestDatabase database)
     {
         var started = Stopwatch.GetTimestamp();
         var spinner = default(SpinWait);
-        while (!IsIdle() || WakeNextRequest() || database.WakeWaitingWriter())
+        while (!IsIdle() || !database.ConfirmIdle() || WakeNextRequest() || database.WakeWaitingWriter())
         {
             spinner.SpinOnce(sleep1Threshold: 200);
             if (Stopwatch.GetElapsedTime(started) > HangLimit && !Debugger.IsAttached)
