@@ -21,8 +21,9 @@ internal sealed class PickSearch(Func<List<Pick>, PickedRun> play, AttackOptions
         get
         {
             var extent = _isCutShort ? "a sample of" : "all";
+            var ways = Numbers.Of(_tried.Count, "way");
             var lengths = _longest > TimeSpan.Zero ? $" None lasted more than {Code.Words(_longest)}." : "";
-            return $"It survives {extent} {Numbers.Of(_tried.Count, "way")} to attack it in one or two clicks.{lengths}";
+            return $"Its rules hold under {extent} {ways} to attack it in one or two clicks.{lengths}";
         }
     }
 

@@ -80,7 +80,7 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     [InlineData("return PaymentResult.Declined", "return await PayEdited(shop, orderId)", "broken", "charged twice")]
     [InlineData("200.Milliseconds", "10.Seconds", "broken", "“failed” payment")]
     [InlineData("return PaymentResult.Paid", "return PaymentResult.Unknown", "faulty", "Ann can pay")]
-    [InlineData("return PaymentResult.Declined", "return PaymentResult.Unknown", "unbroken", "It survives")]
+    [InlineData("return PaymentResult.Declined", "return PaymentResult.Unknown", "unbroken", "rules hold")]
     public async Task Timeout_WithAnEditedCheckout_IsSafeOnlyAsUnknown(string find, string edit, string status, string finding)
     {
         var checkout = chapter.Source("naive").Edit("PayNaively", "PayEdited").Edit(find, edit);
