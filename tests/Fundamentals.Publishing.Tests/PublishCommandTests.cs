@@ -17,8 +17,13 @@ public sealed class PublishCommandTests : IDisposable
     private static readonly JsonObject[] Chart =
     [
         NotebookText.Markdown("# Charts"),
-        NotebookText.Code($"#r \"{Library}Fundamentals.Charts.dll\"\n#r \"{Library}Fundamentals.dll\"\nusing Fundamentals.Charts; using Fundamentals.Charts; using Fundamentals.Partitioning;\nChartFormatter.Register();"),
-        NotebookText.Code("RingChart.Of(ConsistentHashRing.Of(\"a\", \"b\"))"),
+        NotebookText.Code($"""
+            #r "{Library}Fundamentals.Charts.dll"
+            #r "{Library}Fundamentals.dll"
+            using Fundamentals.Charts;
+            ChartFormatter.Register();
+            """),
+        NotebookText.Code("""LineChart.Of(new Axis("load"), new Axis("latency"), new Series("p50", [(1, 2)]))"""),
         NotebookText.Code("DateTime.UtcNow.Ticks", "measures"),
     ];
 

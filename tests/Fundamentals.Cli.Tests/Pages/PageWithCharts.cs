@@ -22,15 +22,16 @@ public sealed class PageWithCharts : IDisposable
             #r "{library}Fundamentals.dll"
             #r "{library}Fundamentals.Charts.dll"
             using Fundamentals.Charts;
-            using Fundamentals.Charts;
-            using Fundamentals.Partitioning;
             ChartFormatter.Register();
             """);
         _folder.Write("a.ipynb", NotebookText.Of(
             NotebookText.Markdown("# Charts\n\nText </script> and `code`.\n\n## One\n\n## Two"),
             NotebookText.Code("#!import \"setup.csx\""),
-            NotebookText.Code("var ring = ConsistentHashRing.Of(\"</script>\", \"b\");\nRingChart.Of(ring)"),
-            NotebookText.Code("LoadChart.Of(ring, Keys.Numbered(\"k\", 100))", "hide-input")));
+            NotebookText.Code("""
+                var line = new Series("</script>", [(1, 2), (2, 3)]);
+                LineChart.Of(new Axis("load"), new Axis("latency"), line)
+                """),
+            NotebookText.Code("""LineChart.Of(new Axis("time"), new Axis("queue"), line)""", "hide-input")));
         var result = await CliProcess.RunAsync(_folder.Path, "run", "a.ipynb");
         Assert.Equal((ExitCodes.Success, string.Empty), (result.ExitCode, result.Error));
         return _folder["book/a.html"];
