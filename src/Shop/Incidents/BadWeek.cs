@@ -11,26 +11,15 @@ public sealed partial class BadWeek
     private static readonly string[] Days =
         ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
 
-    private static string? UnfinishedPart;
-
     /// <summary>Gets the parts of the week. Each counts as a test, so the test runner shows the progress.</summary>
     public static TheoryData<string> Parts =>
         Environment.GetEnvironmentVariable(Search.SeedsSetting) is [_, ..] seeds ? [seeds] : [OtherTickets, .. Days];
 
     internal static int LastSeed => Days.Length * SeedsPerDay;
 
-    // Without discovery, the rows run in order.
-    [Theory(DisableDiscoveryEnumeration = true)]
+    [StepwiseTheory]
     [MemberData(nameof(Parts))]
-    public async Task The_shop_gets_through(string part)
-    {
-        Assert.SkipWhen(UnfinishedPart is not null, $"The shop has to get through {UnfinishedPart} first.");
-        UnfinishedPart = part;
-        await RunAsync(part);
-        UnfinishedPart = null;
-    }
-
-    private static Task RunAsync(string part)
+    public Task The_shop_gets_through(string part)
     {
         if (part == OtherTickets)
             return Gate.RequireOtherTicketsAsync();

@@ -257,9 +257,19 @@ public sealed class WorkspaceFeatureTests
         await window.Row("Part 1").ClickAsync();
         await window.Row("Part 2").ClickAsync();
         await window.Row("Fix the shop").Locator(".monaco-tl-twistie").ClickAsync();
-        await window.Row("charged twice").HoverAsync();
-        await window.Button("Run Ticket's Tests").ClickAsync();
+        await ClickTheTestButtonAsync(window, "charged twice", expectedFilter: "*Ticket01");
         await window.UntilAsync(() => Directory.Exists(Path.Combine(server.Workspace, "shop", "Incidents", "obj")));
+        await window.CommandAsync("Terminal: Kill All Terminals");
+        await window.Row("charged twice").ClickAsync();
+        await window.Page.Keyboard.PressAsync("End");
+        await ClickTheTestButtonAsync(window, "bad week", expectedFilter: "*BadWeek");
+    }
+
+    private static async Task ClickTheTestButtonAsync(EditorWindow window, string ticket, string expectedFilter)
+    {
+        await window.Row(ticket).HoverAsync();
+        await window.Row(ticket).GetByRole(AriaRole.Button, new() { Name = "Run Ticket's Tests" }).ClickAsync();
+        await window.Page.Locator(".xterm-rows", new() { HasText = expectedFilter }).WaitForAsync();
     }
 
     private static async Task LeaveInTheMiddleAndContinueAsync(EditorWindow window)

@@ -70,21 +70,21 @@ public sealed partial class LiveEngineTests(LiveEngine engine, SessionWithTheCou
             }
 
             var tables = "CREATE TABLE t (key TEXT PRIMARY KEY); /* ; */ CREATE TABLE u (key REFERENCES t); -- the end";
-            foreach (var db in Worker.KilledAtEveryStep(tables, db => db.Transaction(() => db.Sql($"INSERT INTO t VALUES ('ä;')")), Ask))
-                Say(() => db.KilledBefore + db.Get<string>($"SELECT group_concat(key) FROM t"));
+            foreach (var db in Worker.KilledAtEveryStep(tables, db => db.Transaction(() => db.Execute($"INSERT INTO t VALUES ('ä;')")), Ask))
+                Say(() => db.KilledBefore + db.ExecuteScalar<string>($"SELECT group_concat(key) FROM t"));
 
             void Ask(Worker db)
             {
                 foreach (var value in new object[] { null, true, -7, long.MaxValue, 2.0, 0.1, 20m, "", "'; é😀", 'c', DayOfWeek.Friday, Guid.AllBitsSet })
-                    Say(() => db.Get<object>($"SELECT {value}"));
-                Say(() => db.Sql($"INSERT INTO t VALUES ({"a"}), ('😀'); SELECT 1; INSERT INTO t VALUES ({"b"})"));
-                Say(() => db.Sql($"INSERT OR IGNORE INTO t VALUES ('a')"));
-                Say(() => db.Sql($"INSERT INTO t VALUES ('a')"));
-                Say(() => db.Sql($"INSERT INTO u VALUES ('unknown')"));
-                Say(() => db.Sql($"UPDATE missing SET key = 1"));
-                Say(() => db.Sql($"SELECT key FROM t"));
-                Say(() => db.Get<string>($"SELECT key FROM u"));
-                Say(() => db.Get<string>($"DELETE FROM t WHERE key = 'b' RETURNING key"));
+                    Say(() => db.ExecuteScalar<object>($"SELECT {value}"));
+                Say(() => db.Execute($"INSERT INTO t VALUES ({"a"}), ('😀'); SELECT 1; INSERT INTO t VALUES ({"b"})"));
+                Say(() => db.Execute($"INSERT OR IGNORE INTO t VALUES ('a')"));
+                Say(() => db.Execute($"INSERT INTO t VALUES ('a')"));
+                Say(() => db.Execute($"INSERT INTO u VALUES ('unknown')"));
+                Say(() => db.Execute($"UPDATE missing SET key = 1"));
+                Say(() => db.Execute($"SELECT key FROM t"));
+                Say(() => db.ExecuteScalar<string>($"SELECT key FROM u"));
+                Say(() => db.ExecuteScalar<string>($"DELETE FROM t WHERE key = 'b' RETURNING key"));
             }
 
             string.Join("\n", said)
@@ -99,7 +99,7 @@ public sealed partial class LiveEngineTests(LiveEngine engine, SessionWithTheCou
         Assert.Equal(new OutputHtml(html => html).Render(Assert.Single(expected)).Split('\n'), (await page.LastOutputsAsync()).Split('\n'));
         Assert.Equal(
             "Here SQLite takes no DateTime: give it a number or a text.",
-            (await page.RunAsync("Worker.KilledAtEveryStep(tables, db => db.Get<object>($\"SELECT {DateTime.UnixEpoch}\"), Ask).Count()")).Unsupported);
+            (await page.RunAsync("Worker.KilledAtEveryStep(tables, db => db.ExecuteScalar<object>($\"SELECT {DateTime.UnixEpoch}\"), Ask).Count()")).Unsupported);
         await page.CloseAsync();
     }
 

@@ -29,9 +29,18 @@ internal static class WeekFixes
         (4, "retry for two days", () => Repaired.Edit("PendingOrders.cs", "FromHours(12)", "FromHours(48)")),
         (4, "look only at the last day's orders", () => Repaired.Edit(
             "PendingOrders.cs", "o.PlacedAt < cutoff", "o.PlacedAt < cutoff && o.PlacedAt > cutoff.AddHours(-30)")),
+        (4, "a repeated checkout charges a pending order of any age", () => Repaired.Edit(
+            "Checkout.cs",
+            "// The browser sent the same order again",
+            "had worked.",
+            """
+            if (await db.Orders.AnyAsync(o => o.Id == order.Id && o.Status == OrderStatus.Pending))
+                try { await PayAsync(order); } catch { }
+            """)),
         (5, "a relay that gives up after twenty tries", () => WithRelayThatGivesUp(tries: 20)),
         (6, "an inbox that is kept for two days", () => WithInboxKeptFor(hours: 48)),
-        (6, "acknowledge when the copy can't be scheduled", () =>
+        (6, "a balance that is read and then written", WithRunningBalance),
+        (7, "acknowledge when the copy can't be scheduled", () =>
             WithCopies("try { COPY } finally { await queue.CompleteAsync(message); }")),
         (9, "the price as the version", () => WithVersion("priceCents")),
         (11, "cookies for ten minutes", () => Repaired.Edit("OrderEndpoints.cs", "FromHours(12)", "FromMinutes(10)")),
@@ -89,6 +98,22 @@ internal static class WeekFixes
                     if (await old.AnyAsync()) await old.ExecuteDeleteAsync();
                     return false;
                 }
+            }
+            """);
+
+    private static Variant WithRunningBalance() => Repaired
+        .Edit("Fulfillment.cs", "db.Points.Add(PointsEntry.For(order));", """
+            var entry = PointsEntry.For(order);
+            entry.Points += await Balance.OfAsync(db, order.Customer);
+            db.Points.Add(entry);
+            """)
+        .Edit("OrderEndpoints.cs", "db.Points.Where(", "entry.Points)", "Balance.OfAsync(db, name)")
+        .Add("""
+            static class Balance
+            {
+                public static Task<int> OfAsync(ShopDb db, string customer) => db.Points
+                    .Where(e => e.Customer == customer).OrderByDescending(e => e.Id).Select(e => e.Points)
+                    .FirstOrDefaultAsync();
             }
             """);
 

@@ -25,8 +25,8 @@ internal sealed class Network(World world)
 
     public OpenCalls OpenPayments { get; } = new("payments.example");
 
-    /// <summary>For each call: its URL, and the traces that it belongs to or links to.</summary>
-    public List<(Uri Url, ActivityTraceId[] Traces)> Calls { get; } = [];
+    /// <summary>For each call: its URL, the traces that it belongs to or links to, and its fault, if any.</summary>
+    public List<(Uri Url, ActivityTraceId[] Traces, Fault? Fault)> Calls { get; } = [];
 
     /// <summary>A sentence to add to a failure if one purchase was charged repeatedly.</summary>
     public string KeyNote(Purchase purchase) => KeysThatCharged(purchase.Card) switch
@@ -84,9 +84,10 @@ internal sealed class Network(World world)
 
         var body = request.Content is null ? "" : await request.Content.ReadAsStringAsync(token);
         var step = await world.Steps.BeginAsync(server, StepKind.Call, $"call {service}{DescribeKey(request)}");
+        var fault = _faults.GetValueOrDefault(service)?.Invoke(body);
         lock (Calls)
-            Calls.Add((url, [.. CurrentTraces()]));
-        var fault = _faults.GetValueOrDefault(service)?.Invoke(body) ?? Fault.Takes(TimeSpan.Zero);
+            Calls.Add((url, [.. CurrentTraces()], fault));
+        fault ??= Fault.Takes(TimeSpan.Zero);
         var reply = fault.DoesTheWork ? Deliver(request, body) : null;
         world.Story.Record(step, Describe(reply, fault));
 

@@ -103,7 +103,7 @@ internal sealed class World : IDisposable
     {
         for (var passed = TimeSpan.Zero; passed < duration && until?.Invoke() != true; passed += step)
             Scheduler.Leap(step);
-        Story.Note(until?.Invoke() == true ? "Time passes." : $"{duration.TotalHours} hours have passed.");
+        Story.Note(until?.Invoke() == true ? "Time passes." : $"{duration.TotalHours} h later.");
     }
 
     /// <summary>Leaves only the server that had the mishap, if it's alive, so that it has to do all further work.</summary>

@@ -67,9 +67,12 @@ internal sealed class Books(World world, Storefront front, OrderDesk desk)
             var least = own.Where(order => order.Key.CanShip).Sum(order => order.Value / 100);
             var most = own.Sum(order => order.Value / 100);
             var points = (int)front.Inspect($"/customers/{name}/points")!;
+
+            // A consumer that drops a message after a failed call loses its points, even if the parcel was sent.
+            var wasDropped = points < least && own.Exists(order => order.Key.HasLastWarehouseCallFailed);
             Finding.Unless(
                 points >= least && points <= most,
-                Topic.Points,
+                wasDropped ? Topic.Shipping : Topic.Points,
                 $"{name} has earned {(points < least ? least : most)} points, but has {points}.");
         }
     }

@@ -9,6 +9,9 @@ internal sealed class Day
     // Short enough for a failing call to end well before its message becomes visible again.
     private static readonly TimeSpan LeapDuringWarehouseCall = TimeSpan.FromSeconds(15);
 
+    // The last orders are still on their way through the workers, where trouble can reach them.
+    private static readonly Wait ClosingWait = new(TimeSpan.FromMinutes(2));
+
     private readonly World _world;
     private readonly Plan _plan;
     private readonly DateTimeOffset _lastMoment;
@@ -59,6 +62,7 @@ internal sealed class Day
             Open();
             foreach (var move in _plan.Moves)
                 Play(move);
+            Play(ClosingWait);
             EndTrouble();
             new ClosingAudit(_world, _front, _desk, _prices).Run(_plan.HasLateCustomers, _troublemaker.WasLong);
             return null;
@@ -78,6 +82,8 @@ internal sealed class Day
     {
         if (_plan.Stock != Facts.InitialStock)
             _world.SetStock(_plan.Stock);
+        if (_plan.ReplicaLags)
+            _world.Story.Note("The replica LAGS behind the primary.");
         _world.Story.WatchedColumn = null;
         _world.Steps.IncludesAfterWrite = true;
         _world.Steps.Meddle = async step =>

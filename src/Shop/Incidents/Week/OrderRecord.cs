@@ -32,7 +32,12 @@ internal sealed class OrderRecord(World world, int number, Purchase purchase)
             .Where(charge => !charge.IsRefunded && (charge.Card == purchase.Card || charge.Card == OtherCard)),
     ];
 
-    public int WarehouseCalls => world.Network.Calls.Count(call => call.Url.AbsolutePath == $"/parcels/{Id}");
+    public int WarehouseCalls => WarehouseFaults.Count;
+
+    public bool HasLastWarehouseCallFailed => WarehouseFaults is [.., not null];
+
+    private List<Fault?> WarehouseFaults =>
+        [.. world.Network.Calls.Where(call => call.Url.AbsolutePath == $"/parcels/{Id}").Select(call => call.Fault)];
 
     public override string ToString()
     {

@@ -8,6 +8,9 @@ internal sealed class Planner
 {
     public static readonly string[] Shoppers = ["Ann", "Bob"];
 
+    private static readonly TimeSpan Moment = TimeSpan.FromSeconds(1);
+    private static readonly TimeSpan JustBeforeMidnight = TimeSpan.FromMinutes(2);
+
     private static readonly string[] Merchandisers = ["Maya", "Noah"];
 
     // There are so few that a price often returns to what it was.
@@ -23,6 +26,7 @@ internal sealed class Planner
     private readonly Dice _dice;
     private readonly Harm[] _harms;
     private readonly TimeSpan _longestWait;
+    private readonly int _servers;
     private int _orders;
 
     private Planner(int seed)
@@ -30,18 +34,19 @@ internal sealed class Planner
         _dice = new(seed);
         _harms = [.. Enum.GetValues<Harm>().OrderBy(_ => _dice.Next()).Take(_dice.Between(1, 5))];
         _longestWait = _dice.Pick(TimeSpan.FromMinutes(1), TimeSpan.FromHours(1), TimeSpan.FromDays(3));
+        _servers = _dice.Between(1, 2);
     }
 
     public static Plan PlanFor(int seed) => new Planner(seed).DrawPlan();
 
     private Plan DrawPlan() => new(DrawMoves())
     {
-        Servers = _dice.Between(1, 2),
+        Servers = _servers,
         RestartsAtOnce = _dice.OneIn(2),
         ReplicaLags = _harms.Contains(Harm.ReplicaStall) || _dice.OneIn(3),
         Stock = _dice.Pick(2, 5, Facts.InitialStock, Facts.InitialStock),
         Opens = _dice.OneIn(2)
-            ? TimeSpan.FromDays(1) - _dice.UpTo(TimeSpan.FromMinutes(10))
+            ? TimeSpan.FromDays(1) - _dice.UpTo(JustBeforeMidnight)
             : TimeSpan.FromMinutes(_dice.Between(0, 1439)),
         LeapGrowth = _dice.Pick(0.2, 0.5, 1),
         HasLateCustomers = true,
@@ -53,13 +58,22 @@ internal sealed class Planner
         var episodes = Enumerable.Range(0, _dice.Between(8, 24)).Select(_ => _dice.Pick(activities)()).ToList();
         foreach (var harm in _harms)
             episodes.Insert(_dice.Between(0, episodes.Count / 2), [DrawTrouble(harm)]);
-        if (_dice.OneIn(8))
-            episodes.Insert(_dice.Between(0, episodes.Count), OrderDuringALongOutage());
+
+        // The provider forgets a key after 24 hours, and these outages end on either side of that.
+        if (_dice.OneIn(7))
+        {
+            var duration = TimeSpan.FromHours(_dice.Between(10, 40));
+            episodes.Insert(_dice.Between(0, episodes.Count), OrderDuringAPaymentOutage(duration));
+        }
+
+        if (_servers > 1 && _dice.OneIn(3))
+            episodes.Insert(_dice.Between(0, episodes.Count), RushOnSlowServers());
         if (_dice.OneIn(3))
             episodes.Add(TroubleDuringARecovery());
 
-        // The last orders are still on their way through the workers, where trouble can reach them.
-        episodes.Add([new Wait(TimeSpan.FromMinutes(2))]);
+        // If the plan opens just before midnight, this order's retries go on into the next day.
+        if (_dice.OneIn(6))
+            episodes.Insert(0, OrderDuringAPaymentOutage(JustBeforeMidnight));
         return [.. episodes.SelectMany(moves => moves)];
     }
 
@@ -110,17 +124,27 @@ internal sealed class Planner
         return [new Wait(delay), repeat];
     }
 
-    // The provider forgets a key after 24 hours, and these outages end on either side of that.
-    private Move[] OrderDuringALongOutage()
+    private Move[] OrderDuringAPaymentOutage(TimeSpan duration)
     {
         var order = DrawOrder();
         var firstCall = new Strike(Harm.Payments, order.Shopper, "call Payments", Skip: 0) { Fault = DrawFault() };
-        var outage = new Outage(Harm.Payments)
+        var outage = new Outage(Harm.Payments) { Fault = DrawFault(), Duration = duration };
+        var resend = new Resend(order.Key, DrawServer(), HasAnotherCard: false);
+        Move[] lateRetry = [new Wait(duration - Moment), resend];
+        return [firstCall, outage, order, .. _dice.OneIn(4) ? [] : lateRetry];
+    }
+
+    // Many short pauses interleave the work on one customer's orders, which shows races between the servers.
+    private Move[] RushOnSlowServers()
+    {
+        var slowness = new Flakiness(Harm.Pause, _dice.Next(), Chance: 0.5, MaxStrikes: 20)
         {
-            Fault = DrawFault(),
-            Duration = TimeSpan.FromHours(_dice.Between(10, 40)),
+            Duration = 2 * Moment,
+            SparesRequests = _dice.OneIn(2),
         };
-        return [firstCall, outage, order];
+        var shopper = DrawShopper();
+        var orders = Enumerable.Range(0, 3).Select(_ => DrawOrder() with { Shopper = shopper });
+        return [slowness, .. orders, new Wait(TimeSpan.FromMinutes(1))];
     }
 
     // The code that handles one failure is rarely written with a second one in mind.

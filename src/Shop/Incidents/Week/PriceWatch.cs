@@ -36,7 +36,7 @@ internal sealed class PriceWatch(World world, Storefront front, Pauses pauses)
             Finding.Unless(
                 !isStale,
                 Topic.StalePrice,
-                $"A later price change had finished, but {move.Shopper}'s view on server {server.Name} got {page}.");
+                $"The price had changed, but {move.Shopper}'s view on server {server.Name} got {page}.");
         });
     }
 

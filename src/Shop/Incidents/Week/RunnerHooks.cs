@@ -11,14 +11,14 @@ namespace Incidents.Week;
 /// <summary>Runs the week after the tickets, so that its gate knows their results.</summary>
 public sealed class WeekLast : ITestCollectionOrderer
 {
-    /// <summary>Whether this run includes the week.</summary>
-    internal static bool IsInThisRun { get; private set; }
+    /// <summary>Whether this run has the tests of only one class.</summary>
+    internal static bool IsSingleTicket { get; private set; }
 
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(
         IReadOnlyCollection<TTestCollection> testCollections)
         where TTestCollection : ITestCollection
     {
-        IsInThisRun = testCollections.Any(collection => IsWeek(collection));
+        IsSingleTicket = testCollections.Count == 1;
         return [.. DefaultTestCollectionOrderer.Instance.OrderTestCollections(testCollections).OrderBy(c => IsWeek(c))];
     }
 
@@ -27,7 +27,7 @@ public sealed class WeekLast : ITestCollectionOrderer
         collection.TestCollectionDisplayName.Contains(typeof(BadWeek).FullName!, StringComparison.Ordinal);
 }
 
-/// <summary>Records each test's result, and says after a ticket's last pass that the week is still to come.</summary>
+/// <summary>Records each test's result, and says after a lone ticket's pass that the week is still to come.</summary>
 [AttributeUsage(AttributeTargets.Assembly)]
 public sealed class RecordResultAttribute : BeforeAfterTestAttribute
 {
@@ -36,7 +36,7 @@ public sealed class RecordResultAttribute : BeforeAfterTestAttribute
         var tests = methodUnderTest.DeclaringType!;
         TicketResults.Add(tests, TestContext.Current.TestState!.Result);
         var number = Array.IndexOf(TicketTests.Classes, tests) + 1;
-        if (number == 0 || WeekLast.IsInThisRun || TicketResults.Find(tests) != Outcome.Passes)
+        if (number == 0 || !WeekLast.IsSingleTicket || TicketResults.Find(tests) != Outcome.Passes)
             return;
 
         // Of everything that a passing test can report, dotnet test shows only the names of its attachments.

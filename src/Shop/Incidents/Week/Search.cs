@@ -43,7 +43,7 @@ internal static partial class Search
 
             Seed {seed}, shrunk from {original.Plan.Moves.Count} moves to {shrunk.Plan.Moves.Count}:
             {(tellsEveryStep ? shrunk.Story.TellEveryStep() : shrunk.Story.Tell(topic))}
-            To repeat only this day, and see every step:
+            To repeat only this seed, and see every step:
             dotnet test --filter-class "*BadWeek" -e {SeedsSetting}={seed}{database}
             """;
     }

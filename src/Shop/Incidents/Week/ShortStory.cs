@@ -27,10 +27,14 @@ internal sealed partial class ShortStory(List<StoryLine> lines, List<string> clu
     {
         null => !line.IsLog || topic == Topic.Other,
         { Kind: StepKind.Cache } => topic == Topic.StalePrice,
-        { IsRead: true } step => line.Outcome is not null || (!step.IsByWorker && IsAboutAPage(topic)),
-        { IsByWorker: true } step when IsAboutAPage(topic) => step.Action is "update Orders" or "update Products",
+        { IsRead: true } step => line.Outcome is not null || CanExplain(topic, read: step),
+        { IsByWorker: true } step when IsAboutAPage(topic) =>
+            step.Action is "call Payments" or "update Orders" or "update Products",
         _ => true,
     };
+
+    private static bool CanExplain(Topic topic, Step read) =>
+        read.IsByWorker ? topic == Topic.Points && !read.UsesQueue : IsAboutAPage(topic);
 
     private static bool IsAboutAPage(Topic topic) => topic is Topic.StalePrice or Topic.OrdersPage;
 
