@@ -98,7 +98,8 @@ internal sealed class CodeServer : IAsyncDisposable
         _folder.Write("data/User/settings.json", $$"""
             {
               "telemetry.telemetryLevel": "off", "chat.disableAIFeatures": true,
-              "files.autoSave": "{{AutoSave}}", "remote.autoForwardPorts": false
+              "files.autoSave": "{{AutoSave}}", "remote.autoForwardPorts": false,
+              "terminal.integrated.gpuAcceleration": "off"
             }
             """);
         _server = new ProgramRun(_program, [.. Profile, .. options], _folder.Path, Variables);

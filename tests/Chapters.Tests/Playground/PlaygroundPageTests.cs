@@ -277,11 +277,11 @@ public sealed class PlaygroundPageTests(LiveEngine engine) : IAsyncLifetime
     [Trait("Runs", "InFull")]
     public async Task Chapter_LinksToItsPreset()
     {
-        var open = await engine.OpenFrozenAsync("07-consensus");
+        var open = await engine.OpenBookAsync("10-partitioning");
 
-        await open.Page.GetByRole(AriaRole.Link, new() { Name = "etcd preset" }).ClickAsync();
+        await open.Page.GetByRole(AriaRole.Link, new() { Name = "memcached preset" }).ClickAsync();
 
-        await Expect(open.Page.Locator(".pg-briefing h2")).ToHaveTextAsync("etcd");
+        await Expect(open.Page.Locator(".pg-briefing h2")).ToHaveTextAsync("memcached");
         Assert.Empty(open.Problems);
     }
 
