@@ -57,7 +57,11 @@ public sealed class ToolTests(InstalledTool tool) : IDisposable
         }
 
         using (var tests = new ProgramRun("dotnet", ["test", "--no-build", "--filter-class", "*BadWeek"], shop))
-            Assert.Contains("Solve tickets 1, 2, 3,", (await tests.EndAsync()).Output);
+        {
+            var (_, output, _) = await tests.EndAsync();
+            Assert.Contains("Solve tickets 1, 2, 3,", output);
+            Assert.Matches(@"total: 1\s", output);
+        }
 
         using (var server = new ProgramRun("dotnet", ["run", "--project", "Shop", "--urls", $"http://127.0.0.1:{port}"], shop))
         {
