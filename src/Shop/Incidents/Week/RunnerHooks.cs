@@ -11,20 +11,21 @@ namespace Incidents.Week;
 /// <summary>Runs the week after the tickets, so that its gate knows their results.</summary>
 public sealed class WeekLast : ITestCollectionOrderer
 {
-    /// <summary>Whether this run has the tests of only one class.</summary>
+    /// <summary>Whether this run has only one ticket, counting the week as one.</summary>
     internal static bool IsSingleTicket { get; private set; }
 
     public IReadOnlyCollection<TTestCollection> OrderTestCollections<TTestCollection>(
         IReadOnlyCollection<TTestCollection> testCollections)
         where TTestCollection : ITestCollection
     {
-        IsSingleTicket = testCollections.Count == 1;
-        return [.. DefaultTestCollectionOrderer.Instance.OrderTestCollections(testCollections).OrderBy(c => IsWeek(c))];
+        IsSingleTicket = testCollections.Count(collection => !Holds(collection, typeof(HappyPath))) == 1;
+        var usualOrder = DefaultTestCollectionOrderer.Instance.OrderTestCollections(testCollections);
+        return [.. usualOrder.OrderBy(collection => Holds(collection, typeof(BadWeek)))];
     }
 
     // Each class has a collection of its own, whose name contains the class's.
-    private static bool IsWeek(ITestCollection collection) =>
-        collection.TestCollectionDisplayName.Contains(typeof(BadWeek).FullName!, StringComparison.Ordinal);
+    private static bool Holds(ITestCollection collection, Type tests) =>
+        collection.TestCollectionDisplayName.Contains(tests.FullName!, StringComparison.Ordinal);
 }
 
 /// <summary>Records each test's result, and says after a lone ticket's pass that the week is still to come.</summary>
