@@ -6,7 +6,7 @@ namespace Incidents;
 public sealed partial class BadWeek
 {
     private const string OtherTickets = "the other twelve tickets";
-    private const int SeedsPerDay = 30;
+    private const int SeedsPerDay = 25;
 
     private static readonly string[] Days =
         ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
