@@ -40,7 +40,7 @@ internal static class WeekFixes
         (5, "a relay that gives up after twenty tries", () => WithRelayThatGivesUp(tries: 20)),
         (6, "an inbox that is kept for two days", () => WithInboxKeptFor(hours: 48)),
         (6, "a balance that is read and then written", WithRunningBalance),
-        (7, "acknowledge when the copy can't be scheduled", () =>
+        (6, "acknowledge when the copy can't be scheduled", () =>
             WithCopies("try { COPY } finally { await queue.CompleteAsync(message); }")),
         (9, "the price as the version", () => WithVersion("priceCents")),
         (11, "cookies for ten minutes", () => Repaired.Edit("OrderEndpoints.cs", "FromHours(12)", "FromMinutes(10)")),
