@@ -29,7 +29,9 @@ public sealed class CourseAttackTests
         using var chapter = new EditedChapter(attack);
         List<string> mistakes = [];
 
-        await ExpectAsync([attack.HugeWait, .. attack.HalfFixes], "calm breakable");
+        var unedited = attack.HugeWait with { Replacement = attack.HugeWait.Find };
+        await ExpectAsync([unedited, attack.HugeWait, .. attack.HalfFixes], "calm breakable");
+        await ExpectAsync(attack.Faulty, "faulty breakable");
         await ExpectAsync(attack.AnswersNobody, "faulty breakable", "calm unclear");
         await ExpectAsync(attack.Fixes, "calm unbroken");
 

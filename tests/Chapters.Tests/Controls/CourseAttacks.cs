@@ -14,6 +14,9 @@ internal sealed record CourseAttack(string Notebook, string Cell)
 
     public required Change[] AnswersNobody { get; init; }
 
+    /// <summary>Gets the edits that break a rule without any fault.</summary>
+    public Change[] Faulty { get; init; } = [];
+
     /// <summary>Gets the fixes that the prose calls sound. Some attacks teach that there is none.</summary>
     public Change[] Fixes { get; init; } = [];
 
@@ -46,21 +49,40 @@ internal static class CourseAttacks
         yield return new(Tour, "payment")
         {
             HugeWait = new("payment", "100.Milliseconds", "5.Minutes"),
-            HalfFixes = [new("payment", Handler, $"{InMemory} if (seen.Add(paymentId))")],
+            HalfFixes =
+            [
+                new("payment", Handler, $"{InMemory} if (seen.Add(paymentId))"),
+                new("payment", "100.Milliseconds", "Timeout.InfiniteTimeSpan"),
+            ],
             AnswersNobody = [new("payment", "while (true)", $"await shop.{Forever}; while (true)")],
             Fixes = [new("payment", Charge, ReaderSession.ListingOf(Tour, "retries-why"))],
         };
+        const string AskFrankfurt = """
+            try { stock = await tokyo.Call<string>("Frankfurt", "stock?", timeout: 100.Milliseconds);
+            """;
         yield return new(Tour, "tokyo-attack")
         {
             HugeWait = new("tokyo", "100.Milliseconds", "5.Minutes"),
-            HalfFixes = [new("tokyo", "{ } // Answer", "{ stock = \"sold out\"; } // Answer")],
+            HalfFixes =
+            [
+                new("tokyo", AskFrankfurt, $"while (true) {AskFrankfurt} break;"),
+                new("tokyo", "{ } // Answer", "{ stock = \"sold out\"; } // Answer"),
+            ],
             AnswersNobody = [new("tokyo", "return stock;", $"await tokyo.{Forever}; return stock;")],
         };
         var tombstones = ReaderSession.ListingOf(Tour, "search-why");
+        var expiringTombstones = tombstones
+            .Edit("new HashSet<int>()", "new Dictionary<int, DateTimeOffset>()")
+            .Edit("Contains(request.Order)", "TryGetValue(request.Order, out var at) || db.Now - at > 1.Hours")
+            .Edit("canceled.Add(request.Order)", "canceled[request.Order] = db.Now");
         yield return new(Tour, "search-attack")
         {
             HugeWait = new("search", "timeout: 1.Seconds", "timeout: 1.Hours"),
-            HalfFixes = [new("search", Handlers, tombstones.Edit("canceled.Contains(", "canceled.Remove("))],
+            HalfFixes =
+            [
+                new("search", Handlers, tombstones.Edit("canceled.Contains(", "canceled.Remove(")),
+                new("search", Handlers, expiringTombstones),
+            ],
             AnswersNobody = [new("search", "if (await TryCall(shop, new Reserve(7)))", "if (shop is not null)")],
             Fixes = [new("search", Handlers, tombstones)],
         };
@@ -83,7 +105,11 @@ internal static class CourseAttacks
         yield return new("00-start-here.ipynb", "restart-attack")
         {
             HugeWait = new("web-server", "books)));", "books)), timeout: 5.Minutes);"),
-            HalfFixes = [new("web-server", "app.Show", $"{LoadLate} app.Show")],
+            HalfFixes =
+            [
+                new("web-server", "app.Show", $"{LoadLate} app.Show"),
+                new("web-server", "app.Show", $"app.OnStart(async () => {{ {Reload} }}); app.Show"),
+            ],
             AnswersNobody = [new("web-server", Add, $"await app.{Forever};")],
             Fixes = [new("web-server", webServer[webServer.IndexOf("var books", StringComparison.Ordinal)..], $"{stateless}}}")],
         };
@@ -128,6 +154,7 @@ internal static class CourseAttacks
             HugeWait = new("ask-quorum", "(replica, request)", "(replica, request, timeout: 5.Minutes)"),
             HalfFixes = [new("quorum-store", "\"sold out\", quorum)", "\"sold out\", quorum: 2)")],
             AnswersNobody = [new("quorum-store", "return newest.Value;", $"await app.{Forever}; return \"\";")],
+            Faulty = [new("quorum-store", "quorum: 3", "quorum: 1")],
             Fixes = [new("quorum-store", "quorum: 3", "quorum: 2")],
         };
         const string AskOslo = "return await app.Call<string>(\"Oslo\", new Claim(app.Name));";
