@@ -48,9 +48,6 @@ public record DeliveryDecision
     /// <summary>Gets the replacement body; null for other decisions.</summary>
     public object? Body { get; private init; }
 
-    /// <summary>Gets how long after a delayed message its copy arrives, or null if it has no copy.</summary>
-    internal TimeSpan? RepeatedAfter { get; init; }
-
     /// <summary>Delays a message.</summary>
     /// <param name="extra">The delay to add to the link's latency. Must not be negative.</param>
     public static DeliveryDecision Delay(TimeSpan extra)

@@ -84,7 +84,7 @@ public abstract class FaultInjector
     /// <param name="node">The node.</param>
     /// <param name="loseMemory">
     /// Whether to replace the state machine with a new one from the factory passed to
-    /// <c>Simulation.AddNode</c>.
+    /// <c>Simulation.AddNode</c>. That also happens if one of the node's crashes loses its memory.
     /// </param>
     /// <exception cref="ArgumentException">
     /// There is no such node, or <paramref name="loseMemory"/> is true and the node was added without a factory.

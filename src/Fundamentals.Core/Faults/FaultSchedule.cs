@@ -9,6 +9,8 @@ public sealed record ScheduledFault(Fault Fault, TimeSpan At, TimeSpan? For = nu
     /// <summary>Gets how long it lasts, or how late its message or user is.</summary>
     public TimeSpan Length => For ?? Fault.Delay;
 
+    internal bool NeverEnds => For is null && Fault.IsPeriod;
+
     /// <summary>Returns a C# expression that creates this entry.</summary>
     public string ToCode() => $"new({Fault.ToCode()}, At: {Code.Of(At)}{(For is { } length ? $", For: {Code.Of(length)}" : "")})";
 
@@ -47,6 +49,7 @@ public sealed class FaultSchedule
     /// this time goes on until every fault has been over for half as long, and then for up to as long again while a
     /// goal of <c>Simulation.Eventually</c> is false. Default: null, which never lengthens a run.
     /// </summary>
+    /// <remarks>With a run length, the scenario's own Heal, Restart or EndAll can't end a fault that has no end.</remarks>
     public TimeSpan? RunLength { get; init; }
 
     /// <summary>
@@ -56,7 +59,8 @@ public sealed class FaultSchedule
     public IReadOnlyList<string> IgnoredRules { get; init; } = [];
 
     /// <summary>Gets the last time at which a fault begins or ends, or zero if the schedule is empty.</summary>
-    public TimeSpan End => Faults.Count == 0 ? TimeSpan.Zero : Faults.Max(fault => fault.At + (fault.For ?? TimeSpan.Zero));
+    public TimeSpan End =>
+        Faults.Count == 0 ? TimeSpan.Zero : Faults.Max(fault => Forever.Add(fault.At, fault.For ?? default));
 
     /// <summary>Returns a C# expression that creates this schedule.</summary>
     public string ToCode()

@@ -53,11 +53,11 @@ internal sealed class CallErrors(Simulation simulation)
         simulation.Network.Send(link.Target, request.From, ErrorOf(fault), request.Request);
     }
 
-    /// <summary>Drops a response that is leaving, and sends the caller an error instead.</summary>
-    public void Replace(Fault fault, Link link, Message response, long sent)
+    /// <summary>Drops a response that is leaving, and sends the caller an error that shares its fate.</summary>
+    public void Replace(Fault fault, Link link, Message response, long sent, MessageFate? fate)
     {
         simulation.Network.Drop(response, Replaced, sent);
-        simulation.Network.Send(link.Source, response.To, ErrorOf(fault), response.Request);
+        simulation.Network.Send(link.Source, response.To, ErrorOf(fault), response.Request, fate);
     }
 
     private static Refusal ErrorOf(Fault fault)

@@ -146,7 +146,7 @@ internal sealed class Node : INode, IReceiver
     }
 
     /// <summary>Runs a crash once the node's code has returned, because code can't be stopped in the middle.</summary>
-    public void CrashAfterStep(Action crash) => _crashAfterStep = crash;
+    public void CrashAfterStep(Action crash) => _crashAfterStep += crash;
 
     /// <summary>Stops the node immediately, canceling its timers and dropping any buffered messages.</summary>
     public void Crash()

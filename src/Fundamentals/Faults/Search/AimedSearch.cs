@@ -87,7 +87,9 @@ internal sealed class AimedSearch
 
     public Trial Try(IEnumerable<ScheduledFault> faults, ulong seed = 1)
     {
-        ScheduledFault[] all = [.. faults];
+        // Two delays of one message add up, and could last longer than the design allows.
+        ScheduledFault[] all =
+            [.. faults.DistinctBy(each => each.Fault.Kind is FaultKind.Delay ? each.WithLength(default) : each)];
         string[] ignoredRules = [.. all.SelectMany(Starts.RulesUpsetBy)];
         var trial = Runs.Try(seed, new FaultSchedule(all) { RunLength = Scale.RunLength, IgnoredRules = ignoredRules });
         if (seed == 1 && trial.Failure is null)

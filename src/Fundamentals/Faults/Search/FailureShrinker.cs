@@ -54,7 +54,7 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
             throw CalmRun.KeepsState($"Seed {_original.Seed} failed, but passed when it ran again.");
         var wasLengthened = _best.Simulation.Now > _original.Schedule.RunLength;
         var plain = new FaultSchedule(Faults) { IgnoredRules = _original.Schedule.IgnoredRules };
-        return wasLengthened ? _best : _best with { Schedule = plain };
+        return wasLengthened || Faults.Any(fault => fault.NeverEnds) ? _best : _best with { Schedule = plain };
     }
 
     private string? FailureOf(FaultSchedule schedule, bool keepsFailure)

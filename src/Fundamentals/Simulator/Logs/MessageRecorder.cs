@@ -170,13 +170,13 @@ internal sealed class MessageRecorder(Trace trace, LogRows rows, CodeRecorder co
         // One message can be both late and repeated.
         var faults = trace.Strikes.Where(strike => strike.Sent.Message?.Id == message.Id)
             .Select(strike => strike.Fault).ToList();
-        var delay = faults.Find(fault => fault.Kind is FaultKind.Delay)?.Delay;
+        var fate = new MessageFate(faults);
         var departure = trace.Events[(int)arrival.Cause - 1].Kind;
         var trouble = departure switch
         {
             TraceKind.Duplicate => "a duplicate from the network",
             TraceKind.Corrupt => "changed by the network",
-            _ => delay is null ? null : $"{Code.Words(delay.Value)} late",
+            _ => fate.Has(FaultKind.Delay) ? $"{Code.Words(fate.Delay)} late" : null,
         };
         if (trouble is null)
             return;
