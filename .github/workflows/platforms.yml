@@ -56,6 +56,7 @@ jobs:
         env:
           FUNDAMENTALS_STRICT: "false"
       - run: .ci/smoke
+        if: ${{ !cancelled() }}
         shell: bash
         working-directory: Zoë O'Brien
         env:

@@ -54,6 +54,31 @@ public sealed class DevContainerScriptTests : IDisposable
         Assert.DoesNotContain(" install", _container.Calls);
     }
 
+    [Theory]
+    [InlineData("build*")]
+    [InlineData("*init")]
+    public async Task Setup_AfterOneFailedDownload_StillWritesTheCourse(string failing)
+    {
+        var failOnce = $"""if [[ $* == {failing} && ! -e "$HOME/failed" ]]; then touch "$HOME/failed"; exit 1; fi""";
+        _container.Stub("dotnet", $"{failOnce}\n{Dotnet}");
+
+        await RunAsync("onCreateCommand");
+
+        Assert.True(_container.Folder.Has("home/failed"));
+        Assert.True(_container.Folder.Has("home/course.vsix"));
+    }
+
+    [Fact]
+    public async Task Setup_WhenTheBuildKeepsFailing_SaysToRebuildTheContainer()
+    {
+        _container.Stub("dotnet", "exit 1");
+
+        var (exitCode, output) = await _container.RunAsync("bash .devcontainer/on-create.sh");
+
+        Assert.NotEqual(0, exitCode);
+        Assert.Contains("Rebuild Container", output);
+    }
+
     [Fact]
     public async Task Prebuild_WhichEndsAfterUpdateContent_LeavesNothingToInstall()
     {
