@@ -43,7 +43,13 @@ var vscode2 = __toESM(require("vscode"), 1);
 var import_node_fs = require("node:fs");
 var import_node_path = require("node:path");
 var EDITOR_FOLDER = (0, import_node_path.join)(".fundamentals", "editor");
+var WORKSPACE_FOLDER = "my-course";
 var REQUEST_FILE = (0, import_node_path.join)(EDITOR_FOLDER, "open-next.v1.txt");
+var isWorkspace = (folder) => (0, import_node_fs.existsSync)((0, import_node_path.join)(folder, ".fundamentals", "workspace.json"));
+function copyIn(clone) {
+  const usual = (0, import_node_path.join)(clone, WORKSPACE_FOLDER);
+  return [usual, (0, import_node_path.join)(usual, WORKSPACE_FOLDER)].find(isWorkspace) ?? usual;
+}
 function pathWithin(folder, file) {
   const path = (0, import_node_path.relative)(folder, file);
   const isOutside = (0, import_node_path.isAbsolute)(path) || path.split(import_node_path.sep)[0] === "..";
@@ -53,10 +59,14 @@ function requestNotebook(workspace2, path) {
   (0, import_node_fs.writeFileSync)((0, import_node_path.join)(workspace2, REQUEST_FILE), path);
 }
 
+// vscode/starter/starting.ts
+var import_node_fs3 = require("node:fs");
+var import_node_path3 = require("node:path");
+var vscode = __toESM(require("vscode"), 1);
+
 // vscode/starter/building.ts
 var import_node_child_process = require("node:child_process");
 var import_node_readline = require("node:readline");
-var WORKSPACE_FOLDER = "my-course";
 var COMPILE = ["build", "src/Fundamentals.Cli", "-c", "Release", "-nologo", "-tl:off"];
 var WRITE_COPY = ["artifacts/bin/Fundamentals.Cli/Fundamentals.Cli.dll", "init", WORKSPACE_FOLDER];
 var DOWNLOAD_ERROR = /\bNU(1101|1102|1301)\b/;
@@ -118,11 +128,6 @@ async function run(dotnet, args, build) {
   return { hasSucceeded, lines };
 }
 
-// vscode/starter/starting.ts
-var import_node_fs3 = require("node:fs");
-var import_node_path3 = require("node:path");
-var vscode = __toESM(require("vscode"), 1);
-
 // vscode/starter/sdk.ts
 var import_node_fs2 = require("node:fs");
 var import_node_os = require("node:os");
@@ -156,13 +161,11 @@ var TRY_AGAIN = "Try Again";
 var SHOW_LOG = "Show Log";
 var Starter = class {
   #root;
-  #workspace;
   #log = vscode.window.createOutputChannel("Start the course");
   #build;
   #notebook;
   constructor(root) {
     this.#root = root;
-    this.#workspace = (0, import_node_path3.join)(root, WORKSPACE_FOLDER);
   }
   /** Takes a notebook's path within the workspace. A call during a build only changes the notebook that it opens. */
   async start(notebook) {
@@ -172,8 +175,9 @@ var Starter = class {
     this.#build = build;
     try {
       await this.#prepare(build);
-      if (this.#notebook) requestNotebook(this.#workspace, this.#notebook);
-      const folder = vscode.Uri.file(this.#workspace);
+      const workspace2 = copyIn(this.#root);
+      if (this.#notebook) requestNotebook(workspace2, this.#notebook);
+      const folder = vscode.Uri.file(workspace2);
       await vscode.commands.executeCommand("vscode.openFolder", folder, { forceReuseWindow: true });
     } catch (error) {
       if (!build.signal.aborted) void this.#explain(error);
@@ -194,7 +198,7 @@ var Starter = class {
       const log = (line) => this.#log.appendLine(line);
       await buildCourse({ root: this.#root, programs: findDotnetPrograms(), signal: build.signal, report, log });
       report("Installing the course's extension.");
-      await installExtension((0, import_node_path3.join)(this.#workspace, EDITOR_FOLDER));
+      await installExtension((0, import_node_path3.join)(copyIn(this.#root), EDITOR_FOLDER));
       build.signal.throwIfAborted();
     });
   }
@@ -237,7 +241,7 @@ function activate(context) {
   const root = (0, import_node_path4.join)(context.extensionPath, "..", "..", "..");
   const starter = new Starter(root);
   const inClone = ({ uri }) => uri.scheme === "file" ? pathWithin((0, import_node_path4.join)(root, "notebooks"), uri.fsPath) : void 0;
-  const inCopy = ({ uri }) => uri.scheme === "file" ? pathWithin((0, import_node_path4.join)(root, WORKSPACE_FOLDER), uri.fsPath) : void 0;
+  const inCopy = ({ uri }) => uri.scheme === "file" ? pathWithin(copyIn(root), uri.fsPath) : void 0;
   const start = (notebook) => void starter.start(notebook && (inClone(notebook) ?? inCopy(notebook)));
   const controller = vscode2.notebooks.createNotebookController(KERNEL, NOTEBOOK_TYPE, NAME);
   controller.executeHandler = (_, notebook) => start(notebook);

@@ -3,7 +3,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test, type TestContext } from "node:test";
-import { EDITOR_FOLDER, requestNotebook, takeRequestedNotebook } from "../vscode/handover";
+import { copyIn, EDITOR_FOLDER, requestNotebook, takeRequestedNotebook } from "../vscode/handover";
 import { type Build, buildCourse, MissingSdkError } from "../vscode/starter/building";
 import { findDotnetPrograms } from "../vscode/starter/sdk";
 
@@ -103,4 +103,20 @@ test("a requested notebook is opened once, and only if the workspace has it", (t
   assert.equal(takeRequestedNotebook(workspace), undefined);
   assert.equal(take("missing.ipynb"), undefined);
   assert.equal(take("../outside.ipynb"), undefined);
+});
+
+test("the reader's copy is found where an export was unpacked one folder too deep", (t) => {
+  const clone = temporaryFolder(t);
+  const usual = join(clone, "my-course");
+  const deeper = join(usual, "my-course");
+  const createWorkspace = (folder: string): void => {
+    mkdirSync(join(folder, ".fundamentals"), { recursive: true });
+    writeFileSync(join(folder, ".fundamentals", "workspace.json"), "{}");
+  };
+
+  assert.equal(copyIn(clone), usual);
+  createWorkspace(deeper);
+  assert.equal(copyIn(clone), deeper);
+  createWorkspace(usual);
+  assert.equal(copyIn(clone), usual);
 });

@@ -5,8 +5,18 @@ import { isAbsolute, join, relative, sep } from "node:path";
 /** Where a workspace keeps the extension's package. Git ignores this folder. */
 export const EDITOR_FOLDER = join(".fundamentals", "editor");
 
+export const WORKSPACE_FOLDER = "my-course";
+
 /** Holds the path of one notebook within the workspace. */
 const REQUEST_FILE = join(EDITOR_FOLDER, "open-next.v1.txt");
+
+export const isWorkspace = (folder: string): boolean => existsSync(join(folder, ".fundamentals", "workspace.json"));
+
+/** Finds the reader's copy in a clone, as `init` does. Windows unpacks an export one folder too deep. */
+export function copyIn(clone: string): string {
+  const usual = join(clone, WORKSPACE_FOLDER);
+  return [usual, join(usual, WORKSPACE_FOLDER)].find(isWorkspace) ?? usual;
+}
 
 /** Gets a file's path within a folder, or undefined if it's elsewhere. */
 export function pathWithin(folder: string, file: string): string | undefined {

@@ -4,6 +4,7 @@ using System.Text.Json;
 using System.Threading.Channels;
 using Fundamentals.Cli.Executing;
 using Fundamentals.Cli.Running;
+using Fundamentals.Cli.Workspaces;
 using Fundamentals.Exercises;
 using Fundamentals.Notebooks.Documents;
 
@@ -38,6 +39,7 @@ internal static class ExecuteCommand
             {
                 Progress = progress => output.WriteLine(ProgressLine.Of(progress)),
                 RecordsMutations = order.RecordsMutations,
+                PrefersFile = IsWorkspaceLibrary,
             };
             var run = await NotebookRunner.RunAsync(NotebookDocument.Load(order.Notebook), options, cancellationToken);
             run.Document.Save(order.Result);
@@ -47,4 +49,9 @@ internal static class ExecuteCommand
 
         return ExitCodes.Success;
     }
+
+    // A workspace's libraries can be older than this program's. Only the controls are always the host's, as in a kernel.
+    private static bool IsWorkspaceLibrary(string path) =>
+        path.Replace('\\', '/').Contains($"/{WorkspaceContents.Libraries}/", StringComparison.Ordinal)
+        && Path.GetFileName(path) != "Fundamentals.Controls.dll";
 }

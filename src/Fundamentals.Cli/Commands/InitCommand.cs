@@ -1,6 +1,5 @@
 using System.CommandLine;
 using Fundamentals.Cli.Editor;
-using Fundamentals.Cli.Kernelspecs;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Workspaces;
 
@@ -81,7 +80,7 @@ internal static class InitCommand
         if (new Repository(target).IsCheckout || WorkspaceContents.Overlaps(Course, target))
             throw new UserException(
                 $"{typed} holds the course's own files. Choose a separate folder, such as {DefaultFolderName}.");
-        return target;
+        return new Workspace(target).Exists ? target : ExportIn(target) ?? target;
     }
 
     /// <summary>Creates or upgrades a workspace, and reports what changed.</summary>
@@ -91,11 +90,7 @@ internal static class InitCommand
         var (folder, course) = (Environment.CurrentDirectory, Course);
         var surrounding = Repository.Find(folder);
         if (course.IsCheckout)
-        {
-            // Building this program builds everything else that the workspace needs.
-            await BuildAsync(course, "Fundamentals.Labs", "lab library", cancellationToken);
-            await BuildAsync(course, "Fundamentals.Kernel", "C# engine", cancellationToken);
-        }
+            await CourseBuild.RunAsync(course, cancellationToken);
 
         string[] progressFolders =
             surrounding is { IsWorkspace: false } ? [surrounding.Notebooks, course.Notebooks] : [course.Notebooks];
@@ -110,9 +105,22 @@ internal static class InitCommand
         };
         var report = workspace.Update([.. files, .. extension], progressFolders, cancellationToken);
         Console.WriteLine(report.Describe(DisplayPath.Of(target, folder)));
+        if (ExportIn(target) is { } export)
+        {
+            var shownPath = DisplayPath.Of(export, folder);
+            Console.WriteLine($"  {shownPath} is another workspace. To open that one, name it in this command.");
+        }
+
         foreach (var warning in report.Warnings)
             await Console.Error.WriteLineAsync(TerminalText.Line($"warning: {warning}"));
         return report;
+    }
+
+    // An export contains the default folder, and Windows unpacks it into another that is named after the archive.
+    private static string? ExportIn(string folder)
+    {
+        var inner = Path.Combine(folder, DefaultFolderName);
+        return new Workspace(inner).Exists ? inner : null;
     }
 
     private static string DefaultTarget(Repository? surrounding) => surrounding switch
@@ -121,17 +129,6 @@ internal static class InitCommand
         { IsCheckout: true } => Path.Combine(surrounding.Root, DefaultFolderName),
         _ => DefaultFolderName,
     };
-
-    private static async Task BuildAsync(Repository checkout, string name, string what, CancellationToken cancellationToken)
-    {
-        Console.WriteLine($"Building the {what} ...");
-        var project = checkout.ProjectFile(name);
-        string[] arguments = ["build", project, "-c", "Release", "-nologo", "-v", "quiet"];
-        var command = DotnetCommand.For(project, arguments);
-        var (code, output) = await ChildProcess.RunAsync(command, onLine: null, cancellationToken);
-        if (code != 0)
-            throw DotnetCommand.Failure($"The {what}", "build", output);
-    }
 
     private static void ExplainNextSteps(string target) => Console.WriteLine($"""
 

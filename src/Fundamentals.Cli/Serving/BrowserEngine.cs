@@ -8,22 +8,19 @@ namespace Fundamentals.Cli.Serving;
 /// <param name="checkout">The checkout.</param>
 internal sealed class BrowserEngine(Repository checkout)
 {
-    private static readonly string[] OtherInputs =
-        ["Directory.Build.props", "Directory.Packages.props", "global.json", "LICENSE", "notebooks/setup.csx"];
-
     /// <summary>Gets the folder that the engine is published to.</summary>
     public string Folder { get; } = Path.Combine(checkout.Root, "artifacts", BookAssets.EngineFolder);
 
     private BuildStamp Stamp => new(Path.Combine(checkout.ServeCache, "engine.stamp"), Folder);
 
     /// <summary>Says whether the folder holds a complete build of the current sources.</summary>
-    public bool IsUpToDate() => Stamp.Matches(Inputs());
+    public bool IsUpToDate() => Stamp.Matches(Fingerprint.OfSources(checkout));
 
     /// <summary>Publishes the engine, reusing the libraries that were compiled for this program.</summary>
     /// <exception cref="UserException">The build failed.</exception>
     public async Task BuildAsync(CancellationToken cancellationToken)
     {
-        var inputs = Inputs();
+        var inputs = Fingerprint.OfSources(checkout);
         var project = checkout.BrowserProject;
         var command = DotnetCommand.For(project, ["publish", project, "-c", "Release", "-nologo", "-v", "minimal", "-m:1"]);
         // The pages are being written on another core, so keep the trimmer's garbage collector and JIT on one.
@@ -36,7 +33,4 @@ internal sealed class BrowserEngine(Repository checkout)
             throw DotnetCommand.Failure("The browser engine", "publish", output);
         Stamp.Write(inputs);
     }
-
-    private string Inputs() => Fingerprint.OfTimes(Fingerprint.FilesIn(Path.Combine(checkout.Root, "src"))
-        .Concat(OtherInputs.Select(file => Path.Combine(checkout.Root, file))));
 }

@@ -1,6 +1,7 @@
 using System.IO.Enumeration;
 using System.Security.Cryptography;
 using System.Text;
+using Fundamentals.Cli.Running;
 using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Cli.Serving;
@@ -8,6 +9,9 @@ namespace Fundamentals.Cli.Serving;
 /// <summary>Hashes that change when files are edited, added, removed or renamed.</summary>
 internal static class Fingerprint
 {
+    private static readonly string[] SourcesOutsideSrc =
+        ["Directory.Build.props", "Directory.Packages.props", "global.json", "LICENSE", "notebooks/setup.csx"];
+
     /// <summary>Hashes a list of texts, such as other fingerprints.</summary>
     public static string Of(params IEnumerable<string> texts) =>
         Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(string.Join('\0', texts))));
@@ -18,6 +22,10 @@ internal static class Fingerprint
     /// <summary>Hashes the files' paths, sizes and write times, which is enough for what a build writes.</summary>
     public static string OfTimes(IEnumerable<string> files) => Of(files.Select(path =>
         new FileInfo(path) is { Exists: true } file ? $"{path} {file.Length} {file.LastWriteTimeUtc.Ticks}" : path));
+
+    /// <summary>Hashes the times of everything that a checkout's projects are built from.</summary>
+    public static string OfSources(Repository checkout) => OfTimes(FilesIn(Path.Combine(checkout.Root, "src"))
+        .Concat(SourcesOutsideSrc.Select(file => Path.Combine(checkout.Root, file))));
 
     /// <summary>Lists a folder's files in order, without hidden files, npm packages and linked folders.</summary>
     /// <param name="folder">The folder. If it doesn't exist, the list is empty.</param>

@@ -18,24 +18,35 @@ internal static class Renewal
         + "To get the new version beside yours, close the notebook and run this in your workspace's folder:\n"
         + $"{initCommand} {Option} {name}";
 
-    /// <summary>Renames the learner's versions as kept-versions.ts does, and returns the new names.</summary>
+    /// <summary>Renames the learner's versions, with their answers, as kept-versions.ts does, and returns the new names.</summary>
     /// <param name="names">The files to renew, by their paths within the workspace.</param>
     /// <param name="changes">What the update would do otherwise.</param>
     /// <param name="root">The workspace's full path.</param>
-    /// <exception cref="UserException">A name isn't one of the course's notebooks or scripts.</exception>
+    /// <exception cref="UserException">A name isn't the course's, or the answers can't be read.</exception>
     public static List<string> SetAside(IReadOnlyList<string> names, List<FileChange> changes, string root)
     {
         var chosen = names.Select(name => Find(name, changes, root)).Distinct().ToList();
-        var copies = new List<string>();
-        foreach (var change in chosen.Where(change => change.Kind is ChangeKind.Keep or ChangeKind.KeepOutdated))
+        var renames = chosen
+            .Where(change => HoldsWork(change, root))
+            .ToDictionary(change => change.Name, change => UnusedNameFor(change.Name, root));
+        foreach (var (name, copy) in renames)
         {
-            var copy = UnusedNameFor(change.Name, root);
-            File.Move(Path.Combine(root, change.Name), Path.Combine(root, copy));
-            copies.Add(copy);
+            File.Move(Path.Combine(root, name), Path.Combine(root, copy));
+            SavedAnswers.Move(Path.Combine(root, name), Path.Combine(root, copy));
         }
 
-        return copies;
+        return [.. renames.Values];
     }
+
+    // Answering a question leaves the notebook itself untouched.
+    private static bool HoldsWork(FileChange change, string root)
+    {
+        var path = Path.Combine(root, change.Name);
+        return change.Kind is ChangeKind.Keep or ChangeKind.KeepOutdated || (File.Exists(path) && HasAnswers(path));
+    }
+
+    private static bool HasAnswers(string path) =>
+        SavedAnswers.NotebooksIn(Path.GetDirectoryName(path)!).Contains(Path.GetFileName(path));
 
     private static FileChange Find(string typed, List<FileChange> changes, string root)
     {
@@ -49,8 +60,11 @@ internal static class Renewal
     {
         var (stem, extension) = (Path.ChangeExtension(name, null), Path.GetExtension(name));
         var copy = $"{stem}-mine{extension}";
-        for (var number = 2; Path.Exists(Path.Combine(root, copy)); number++)
+        for (var number = 2; IsTaken(Path.Combine(root, copy)); number++)
             copy = $"{stem}-mine-{number}{extension}";
         return copy;
     }
+
+    // The answers of a deleted copy wait for it to come back from the trash.
+    private static bool IsTaken(string path) => Path.Exists(path) || HasAnswers(path);
 }

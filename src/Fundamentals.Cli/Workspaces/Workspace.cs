@@ -49,6 +49,7 @@ internal sealed class Workspace(string root)
             Directory.CreateDirectory(_internal);
             using var exclusive = new FileStream(
                 Path.Combine(_internal, "lock"), FileMode.OpenOrCreate, FileAccess.Write, FileShare.None);
+            GitGuard.Protect(root);
             var manifest = WorkspaceManifest.Load(ManifestPath);
             files = SharedWorkspace.Adapt(files, root);
             var copies = ToRenew.Count > 0 ? Renewal.SetAside(ToRenew, Plan(files, manifest), root) : [];

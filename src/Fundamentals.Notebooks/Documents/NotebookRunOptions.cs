@@ -14,6 +14,12 @@ public sealed record NotebookRunOptions
     /// variables of earlier cells. The live book uses this to skip cells that only read. Default: false.
     /// </summary>
     public bool RecordsMutations { get; init; }
+
+    /// <summary>
+    /// Gets what selects, by their full paths, the libraries that cells load from the files that they refer to, even
+    /// if this program has a library of the same name. Default: null, so cells share this program's copy.
+    /// </summary>
+    public Predicate<string>? PrefersFile { get; init; }
 }
 
 /// <summary>How far the run of a notebook has come.</summary>

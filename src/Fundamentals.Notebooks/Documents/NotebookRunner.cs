@@ -37,7 +37,11 @@ public static class NotebookRunner
         var collector = new OutputCollector(document.Cells.Length);
         CellFailure? failure = null;
         var done = 0;
-        using var session = new CSharpSession(new SessionOptions { WorkingDirectory = Path.GetDirectoryName(document.Path)! });
+        using var session = new CSharpSession(new SessionOptions
+        {
+            WorkingDirectory = Path.GetDirectoryName(document.Path)!,
+            PrefersFile = options.PrefersFile,
+        });
         var recorder = options.RecordsMutations ? await session.RecordMutationsAsync() : null;
         while (done < code.Length && failure is null)
         {

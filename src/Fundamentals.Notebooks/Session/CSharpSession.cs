@@ -20,7 +20,7 @@ public sealed class CSharpSession : IDisposable
 
     private readonly SessionOptions _options;
     private readonly CellThread _thread = new();
-    private readonly SessionLoadContext _loadContext = new();
+    private readonly SessionLoadContext _loadContext;
     private readonly Interactions _interactions;
     private readonly SessionPackages _packages;
     private readonly ScriptChain _chain;
@@ -38,6 +38,7 @@ public sealed class CSharpSession : IDisposable
         if (!Directory.Exists(options.WorkingDirectory))
             throw new DirectoryNotFoundException($"The working directory of the session does not exist: {options.WorkingDirectory}");
         _options = options;
+        _loadContext = new() { PrefersFile = options.PrefersFile };
         _interactions = new(OutputSize.DesktopLimit, options.TakesClicks);
         var cache = new PackageCache(Path.GetFullPath(options.WorkingDirectory));
         var references = new DirectiveResolver(Path.GetFullPath(options.WorkingDirectory), _loadContext);

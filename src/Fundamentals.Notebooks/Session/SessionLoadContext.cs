@@ -21,6 +21,9 @@ internal sealed class SessionLoadContext() : AssemblyLoadContext("C# session")
     /// <summary>Gets or sets the sink of the session's cell that started last, for what belongs to no cell in particular.</summary>
     public OutputSink? LatestSink { get; set; }
 
+    /// <summary>Gets what selects the files to load even if the host has its own copy.</summary>
+    public Predicate<string>? PrefersFile { get; init; }
+
     /// <summary>Makes an assembly, and the assemblies and native libraries beside it unless said otherwise, loadable.</summary>
     public void AddFile(string path, bool withFolder = true)
     {
@@ -56,7 +59,9 @@ internal sealed class SessionLoadContext() : AssemblyLoadContext("C# session")
 
     protected override Assembly? Load(AssemblyName assemblyName)
     {
-        if (Find(assemblyName.Name!) is not { } path || HostHas(assemblyName))
+        if (Find(assemblyName.Name!) is not { } path)
+            return null;
+        if (PrefersFile?.Invoke(path) != true && HostHas(assemblyName))
             return null;
         var symbolsPath = Path.ChangeExtension(path, ".pdb");
         using var image = new MemoryStream(File.ReadAllBytes(path));

@@ -25,6 +25,9 @@ public sealed record SessionOptions
     /// <summary>Gets the notebook's full path, if it's known, for finding its <see cref="FileAdvice"/>.</summary>
     internal string? NotebookPath { get; init; }
 
+    /// <summary>Gets what selects the library files to load even if the host has its own copy.</summary>
+    internal Predicate<string>? PrefersFile { get; init; }
+
     /// <summary>Gets whether the front end can play an attack, which then needs no still picture.</summary>
     internal bool TakesClicks { get; init; }
 }

@@ -1,3 +1,4 @@
+using Fundamentals.Cli.Commands;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Workspaces;
 using Fundamentals.Notebooks.Display;
@@ -35,6 +36,35 @@ public sealed class WorkspaceCommandTests : IDisposable
         Assert.Equal(ExitCodes.BadInput, result.ExitCode);
         Assert.Contains("--editor: 'no-such-editor'", result.Error);
         Assert.Empty(Directory.GetFileSystemEntries(_folder.Path));
+    }
+
+    [Theory]
+    [InlineData(false, "my-course/my-course")]
+    [InlineData(true, "my-course")]
+    public void FindTarget_ExportUnpackedOneFolderTooDeep_IsUsedUnlessItIsInAWorkspace(bool isInOne, string expected)
+    {
+        _folder.Write("my-course/my-course/.fundamentals/workspace.json", "{}");
+        if (isInOne)
+            _folder.Write("my-course/.fundamentals/workspace.json", "{}");
+
+        Assert.Equal(Path.GetFullPath(_folder[expected]), InitCommand.FindTarget(_folder["my-course"]));
+    }
+
+    [Fact]
+    public async Task Verify_InAWorkspace_LoadsItsOwnLibraries()
+    {
+        const string Library = ".fundamentals/lib/course/Fundamentals.Core.dll";
+        WriteWorkspace($$"""
+            #r "{{Library}}"
+            var library = typeof(Fundamentals.Clocks.VectorClock).Assembly;
+            System.IO.File.WriteAllText("context", System.Runtime.Loader.AssemblyLoadContext.GetLoadContext(library).Name);
+            """);
+        File.Copy(typeof(Clocks.VectorClock).Assembly.Location, _folder.Write($"my-course/{Library}", ""), overwrite: true);
+
+        var result = await CliInProcess.RunAsync(_folder["my-course"], "verify");
+
+        Assert.Equal((ExitCodes.Success, ""), (result.ExitCode, result.Error));
+        Assert.Equal("C# session", _folder.Read("my-course/context"));
     }
 
     [Fact]

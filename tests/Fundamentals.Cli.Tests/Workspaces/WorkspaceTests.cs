@@ -123,6 +123,45 @@ public sealed class WorkspaceTests : IDisposable
         Assert.Equal(("my answer", "mine"), (_folder.Read("mine/00.ipynb"), _folder.Read($"mine/{name}")));
     }
 
+    [Theory]
+    [InlineData(true)]
+    [InlineData(false)]
+    public void Update_RenewingAnAnsweredChapter_MovesItsAnswersToTheCopy(bool isEdited)
+    {
+        const string Answers = """
+            {"version": 1, "notebooks": {
+              "00.ipynb": {"q": {"guess": "Zoë", "picks": {"a": [1]}}},
+              "00-mine.ipynb": {"q": {"guess": "from a deleted copy"}},
+              "01.ipynb": {"q": {"guess": "another chapter"}}}}
+            """;
+        Update(Edition(1));
+        var mine = isEdited ? "my answer" : _folder.Read("mine/00.ipynb");
+        _folder.Write("mine/00.ipynb", mine);
+        _folder.Write("mine/.answers.json", Answers);
+
+        Update(Edition(2), renew: ["00.ipynb"]);
+
+        Assert.Equal(mine, _folder.Read("mine/00-mine-2.ipynb"));
+        var expected = JsonNode.Parse(Answers.Replace("00.ipynb", "00-mine-2.ipynb"));
+        Assert.True(JsonNode.DeepEquals(expected, JsonNode.Parse(_folder.Read("mine/.answers.json"))));
+    }
+
+    [Theory]
+    [InlineData("{")]
+    [InlineData("[]")]
+    [InlineData("""{"version": 2, "notebooks": {}}""")]
+    public void Update_RenewingWithUnreadableAnswers_RefusesAndChangesNothing(string answers)
+    {
+        Update(Edition(1));
+        _folder.Write("mine/00.ipynb", "my answer");
+        _folder.Write("mine/.answers.json", answers);
+
+        var error = Assert.Throws<UserException>(() => Update(Edition(2), renew: ["00.ipynb"]));
+
+        Assert.Contains(".answers.json is damaged", error.Message);
+        Assert.Equal(("my answer", answers), (_folder.Read("mine/00.ipynb"), _folder.Read("mine/.answers.json")));
+    }
+
     [Fact]
     public void Update_ChapterThatTheEditorRenewed_IsNotCalledEarlier()
     {

@@ -2,9 +2,9 @@
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import * as vscode from "vscode";
-import { pathWithin, requestNotebook } from "../handover";
+import { isWorkspace, pathWithin, requestNotebook } from "../handover";
 import { openAt } from "./opening";
-import { findWorkspace, isWorkspace } from "./workspace";
+import { findWorkspace } from "./workspace";
 
 /** Holds the path of the last workspace that was open as a window's own folder. */
 const HOME_KEY = "home v1";

@@ -4,7 +4,7 @@ import { homedir } from "node:os";
 import { dirname, join } from "node:path";
 import * as vscode from "vscode";
 import type { Course, Original, Programs } from "../contract";
-import { EDITOR_FOLDER } from "../handover";
+import { copyIn, EDITOR_FOLDER, isWorkspace } from "../handover";
 import { isOurs, metadataOf, textOf } from "./cells";
 
 let course: Course | undefined;
@@ -34,11 +34,9 @@ export function programsOf(context: vscode.ExtensionContext): Programs {
 /** A codespace opens the repository, which has the workspace in my-course. */
 export function findWorkspace(): string | undefined {
   return vscode.workspace.workspaceFolders
-    ?.flatMap(({ uri }) => [uri.fsPath, join(uri.fsPath, "my-course")])
+    ?.flatMap(({ uri }) => [uri.fsPath, copyIn(uri.fsPath)])
     .find(isWorkspace);
 }
-
-export const isWorkspace = (folder: string): boolean => existsSync(join(folder, ".fundamentals", "workspace.json"));
 
 /** Resolves a path within the workspace. */
 export const fileOf = (path: string): vscode.Uri => vscode.Uri.file(join(findWorkspace() ?? "", path));

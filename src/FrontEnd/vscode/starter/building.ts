@@ -1,8 +1,7 @@
 // Builds the course and writes the reader's copy, as the README's first command does.
 import { spawn } from "node:child_process";
 import { createInterface } from "node:readline";
-
-export const WORKSPACE_FOLDER = "my-course";
+import { WORKSPACE_FOLDER } from "../handover";
 
 const COMPILE = ["build", "src/Fundamentals.Cli", "-c", "Release", "-nologo", "-tl:off"];
 const WRITE_COPY = ["artifacts/bin/Fundamentals.Cli/Fundamentals.Cli.dll", "init", WORKSPACE_FOLDER];

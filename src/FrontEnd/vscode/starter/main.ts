@@ -2,8 +2,7 @@
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import * as vscode from "vscode";
-import { pathWithin } from "../handover";
-import { WORKSPACE_FOLDER } from "./building";
+import { copyIn, pathWithin } from "../handover";
 import { COURSE_EXTENSION, Starter } from "./starting";
 
 const NOTEBOOK_TYPE = "jupyter-notebook";
@@ -22,7 +21,7 @@ export function activate(context: vscode.ExtensionContext): void {
   const inClone = ({ uri }: vscode.NotebookDocument): string | undefined =>
     uri.scheme === "file" ? pathWithin(join(root, "notebooks"), uri.fsPath) : undefined;
   const inCopy = ({ uri }: vscode.NotebookDocument): string | undefined =>
-    uri.scheme === "file" ? pathWithin(join(root, WORKSPACE_FOLDER), uri.fsPath) : undefined;
+    uri.scheme === "file" ? pathWithin(copyIn(root), uri.fsPath) : undefined;
   const start = (notebook: vscode.NotebookDocument | undefined): void =>
     void starter.start(notebook && (inClone(notebook) ?? inCopy(notebook)));
 

@@ -2,8 +2,8 @@
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import * as vscode from "vscode";
-import { EDITOR_FOLDER, requestNotebook } from "../handover";
-import { buildCourse, MissingSdkError, WORKSPACE_FOLDER } from "./building";
+import { copyIn, EDITOR_FOLDER, requestNotebook } from "../handover";
+import { buildCourse, MissingSdkError } from "./building";
 import { findDotnetPrograms } from "./sdk";
 
 export const COURSE_EXTENSION = "fundamentals.course";
@@ -15,14 +15,12 @@ const SHOW_LOG = "Show Log";
 
 export class Starter implements vscode.Disposable {
   readonly #root: string;
-  readonly #workspace: string;
   readonly #log = vscode.window.createOutputChannel("Start the course");
   #build: AbortController | undefined;
   #notebook: string | undefined;
 
   constructor(root: string) {
     this.#root = root;
-    this.#workspace = join(root, WORKSPACE_FOLDER);
   }
 
   /** Takes a notebook's path within the workspace. A call during a build only changes the notebook that it opens. */
@@ -33,8 +31,9 @@ export class Starter implements vscode.Disposable {
     this.#build = build;
     try {
       await this.#prepare(build);
-      if (this.#notebook) requestNotebook(this.#workspace, this.#notebook);
-      const folder = vscode.Uri.file(this.#workspace);
+      const workspace = copyIn(this.#root);
+      if (this.#notebook) requestNotebook(workspace, this.#notebook);
+      const folder = vscode.Uri.file(workspace);
       await vscode.commands.executeCommand("vscode.openFolder", folder, { forceReuseWindow: true });
     } catch (error) {
       if (!build.signal.aborted) void this.#explain(error as Error);
@@ -57,7 +56,7 @@ export class Starter implements vscode.Disposable {
       const log = (line: string): void => this.#log.appendLine(line);
       await buildCourse({ root: this.#root, programs: findDotnetPrograms(), signal: build.signal, report, log });
       report("Installing the course's extension.");
-      await installExtension(join(this.#workspace, EDITOR_FOLDER));
+      await installExtension(join(copyIn(this.#root), EDITOR_FOLDER));
       build.signal.throwIfAborted();
     });
   }
