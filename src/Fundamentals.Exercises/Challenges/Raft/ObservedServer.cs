@@ -34,8 +34,8 @@ internal sealed class ObservedServer(string name)
     /// <summary>Gets or sets the term in which the server last sent a message to another server.</summary>
     public int LastSentTerm { get; set; }
 
-    /// <summary>Gets, for each other server, the highest term in which it sent a message that arrived here.</summary>
-    public Dictionary<string, int> HeardTerms { get; } = [];
+    /// <summary>Gets the senders of the messages that arrived here, each with the term that it was in.</summary>
+    public HashSet<(string Sender, int Term)> Heard { get; } = [];
 
     /// <summary>Gets the end of the log, in a form that compares as the election restriction does.</summary>
     public (int Term, int Index) LastLog => (Log.Count == 0 ? 0 : Log[^1].Term, Log.Count);

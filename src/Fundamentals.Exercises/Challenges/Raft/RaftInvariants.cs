@@ -21,7 +21,7 @@ internal sealed class RaftInvariants(IReadOnlyList<ObservedServer> servers, Acti
         if (!_leaders.TryAdd(term, name) && _leaders[term] != name)
             fail(RaftProperty.ElectionSafety, $"{_leaders[term]} and {name} both became leader of term {term}", null);
 
-        string[] voters = [name, .. leader.HeardTerms.Where(heard => heard.Value >= term).Select(heard => heard.Key)];
+        string[] voters = [name, .. leader.Heard.Where(heard => heard.Term == term).Select(heard => heard.Sender)];
         if (voters.Length < Majority)
         {
             fail(

@@ -123,7 +123,7 @@ internal sealed class RaftMonitor
     {
         if (_run.Limits.Cause is Message cause && _senderTerms.TryGetValue(cause.Id, out var term))
         {
-            server.HeardTerms[cause.From] = Math.Max(term, server.HeardTerms.GetValueOrDefault(cause.From));
+            server.Heard.Add((cause.From, term));
             if (hasChanged)
                 _notable.Add(cause.Id);
         }

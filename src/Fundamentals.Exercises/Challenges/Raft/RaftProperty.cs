@@ -25,7 +25,7 @@ internal sealed record RaftProperty(string Name, string Statement, string Advice
         "Election quorum",
         "a server leads a term only after hearing from a majority in that term",
         "Count each voter once, ignore votes from earlier terms, and require more than half of all servers. A leader "
-        + "that adopts a higher term must become a follower.");
+        + "that adopts a higher term must become a follower. A voter must refuse a request from an earlier term.");
 
     public static RaftProperty LeaderAppendOnly { get; } = new(
         "Leader Append-Only",

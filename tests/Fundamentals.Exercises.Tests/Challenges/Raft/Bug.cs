@@ -46,7 +46,8 @@ public enum Bug
     RespondsByIndex,
     RespondsBeforeCommit,
 
-    // Only TextbookRaft has these four.
+    // Only TextbookRaft has these five.
+    VotesInAnEarlierTerm,
     IgnoresCommitInHeartbeat,
     SendsEntriesOnlyWhenPrompted,
     RejectionDoesNotResetTimer,

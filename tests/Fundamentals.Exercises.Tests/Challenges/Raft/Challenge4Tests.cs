@@ -94,6 +94,10 @@ public sealed class Challenge4Tests : IDisposable
     }
 
     [Theory]
+    [InlineData("textbook", Bug.VotesInAnEarlierTerm, 1, "Election quorum")]
+    [InlineData("slowest", Bug.VotesInAnEarlierTerm, 1, "Election quorum")]
+    [InlineData("fastest", Bug.VotesInAnEarlierTerm, 1, "Election quorum")]
+    [InlineData("check quorum", Bug.VotesInAnEarlierTerm, 1, "Election quorum")]
     [InlineData("textbook", Bug.ForgetsOwnVote, 3, "Election Safety")]
     [InlineData("textbook", Bug.RetriedGetHasNoValue, 4, "Linearizability")]
     [InlineData("check quorum", Bug.ClearsVoteOnLosingQuorum, 1, "Election Safety")]

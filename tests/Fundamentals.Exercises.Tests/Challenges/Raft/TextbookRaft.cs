@@ -82,7 +82,8 @@ internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions o
         switch (message.Body)
         {
             case RequestVote request:
-                SendRpc(message.From, new Vote(_term, GrantVote(message.From, request)));
+                var replyTerm = bug == Bug.VotesInAnEarlierTerm ? request.Term : _term;
+                SendRpc(message.From, new Vote(replyTerm, GrantVote(message.From, request)));
                 break;
             case Vote vote when _isCandidate && (vote.Term == _term || bug == Bug.CountsStaleVotes):
                 if (vote.Granted || bug == Bug.CountsRefusals)
@@ -165,7 +166,8 @@ internal sealed class TextbookRaft(Peers peers, NodeDisk disk, TextbookOptions o
             Bug.RequiresTermAndLength => byTerm >= 0 && byLength >= 0,
             _ => byTerm > 0 || (byTerm == 0 && byLength >= 0),
         };
-        if (request.Term < _term || !isUpToDate || ((_votedFor ?? candidate) != candidate && bug != Bug.VotesTwice))
+        var isStale = request.Term < _term && bug != Bug.VotesInAnEarlierTerm;
+        if (isStale || !isUpToDate || ((_votedFor ?? candidate) != candidate && bug != Bug.VotesTwice))
             return false;
         _votedFor = candidate;
         ResetElectionTimer();

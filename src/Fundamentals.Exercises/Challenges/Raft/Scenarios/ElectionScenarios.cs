@@ -6,6 +6,8 @@ namespace Fundamentals.Exercises.Challenges;
 /// <summary>The scenarios of stage 4.1, in which no client sends a command and no server crashes.</summary>
 internal static class ElectionScenarios
 {
+    private const int LongestElectionTimeoutMs = 600;
+
     public static IReadOnlyList<Scenario> All { get; } =
     [
         Directed("The first election", servers: 3, seeds: 3, FirstElection),
@@ -17,6 +19,7 @@ internal static class ElectionScenarios
         Directed("A candidate reaches one voter at a time", servers: 5, seeds: 2, OneVoterAtATime),
         Directed("A vote arrives a term late", servers: 3, seeds: 12, LateVote),
         Directed("A leader loses its majority, and a rival wakes up", servers: 3, seeds: 6, SleepingRival),
+        Directed("A candidate asks for votes in an earlier term", servers: 3, seeds: 4, OutdatedCandidate),
         Random(servers: 3, seeds: 24, crashes: false, ElectAfterFaults),
         Random(servers: 5, seeds: 12, crashes: false, ElectAfterFaults),
     ];
@@ -177,6 +180,30 @@ internal static class ElectionScenarios
             cluster.Wait(600);
         }
 
+        HealAndElect(cluster);
+    }
+
+    // The leader learns of a much later term from a reply, so it hasn't voted in that term when its follower wakes up
+    // and campaigns for an earlier one.
+    private static void OutdatedCandidate(ClusterDriver cluster)
+    {
+        var loner = cluster[cluster.All[0]];
+        cluster.Separate(loner.Name);
+        var leader = cluster[cluster.AwaitLeader(cluster.Others(loner.Name))];
+        var follower = cluster.Others(loner.Name, leader.Name)[0];
+        cluster.WaitFor(() => loner.Term > leader.Term + 1);
+
+        cluster.Wait(10);
+        cluster.Separate(follower);
+        var pause = cluster.Faults.Pause(follower);
+        var cut = cluster.Faults.Partition(leader.Name, loner.Name);
+        cluster.Wait(LongestElectionTimeoutMs);
+        cut.Dispose();
+        cluster.WaitFor(() => leader.Term >= loner.Term, withinMs: 1000);
+
+        cluster.Separate(loner.Name);
+        pause.Dispose();
+        cluster.Wait(20);
         HealAndElect(cluster);
     }
 
