@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { reviewItems, whenNext } from "../review/chapters";
 import { dayOf } from "../review/schedule";
 import { importWork } from "../saved-work/data/backup";
+import { discardedIn, undo } from "../saved-work/data/discarded";
 import { decodeLink } from "../saved-work/data/link";
 import { migrateBook } from "../saved-work/data/migration";
 import type { CellWork } from "../saved-work/data/model";
@@ -81,5 +82,16 @@ for (const commit of releasesWith("review")) {
 
     assert.deepEqual(Object.fromEntries(items.map((item) => [item.key, whenNext([item], day)])), said.comesBack);
     assert.deepEqual(new Set(Object.values(said.comesBack)), new Set(["tomorrow", "in 7 days"]));
+  });
+}
+
+for (const commit of releasesWith("storage").filter((release) => "discarded /" in storageOf(release))) {
+  test(`an edit that was discarded in release ${commit} can be brought back`, () => {
+    const store = new Store(new FakeStorage(storageOf(commit)), "/");
+    assert.equal(store.cell("00-start-here.html", "heal-run").edit, undefined);
+
+    for (const discarded of discardedIn(store)) undo(store, discarded);
+
+    assert.equal(store.cell("00-start-here.html", "heal-run").edit?.code, "// An edit that I took back.");
   });
 }

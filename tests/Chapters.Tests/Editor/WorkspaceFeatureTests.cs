@@ -20,8 +20,8 @@ public sealed class WorkspaceFeatureTests
     public static TheoryData<string, string> ReleasedVerdicts => Rotation.Includes(FirstChapter)
         ? [("ebbf8e6a", "Correct."), ("909d16e1", "Not quite."), ("88bc5118", "Not quite."),
             ("878e7b8f", "Not quite."), ("2550597c", "Not quite."), ("a88ec3be", "Not quite."),
-            ("94960a2d", "Not quite.")]
-        : [("94960a2d", "Not quite.")];
+            ("94960a2d", "Not quite."), ("30c6a4aa", "Not quite.")]
+        : [("30c6a4aa", "Not quite.")];
 
     [Theory]
     [MemberData(nameof(ReleasedVerdicts))]
@@ -35,7 +35,7 @@ public sealed class WorkspaceFeatureTests
         File.Copy(release[$"workspace/{FirstChapter}"], path, overwrite: true);
         File.Copy(Release.PathOf($"{commit}.answers.json"), answers);
         var window = await server.OpenAsync(FirstChapter);
-        // Release 94960a2d has only the second of these predictions.
+        // Releases since 94960a2d have only the second of these predictions.
         var prediction = window.Text.Locator("course-text:is([data-key=first-failure-why], [data-key=heal-why])")
             .GetByText(verdict).First;
         await window.TrustAsync(" \n// Mine.");

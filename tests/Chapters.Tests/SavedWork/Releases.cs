@@ -4,13 +4,13 @@ namespace Chapters.Tests.SavedWork;
 internal static class Releases
 {
     /// <summary>The version of the <see cref="Newest"/> release's packages.</summary>
-    public const string NewestVersion = "1.7.0";
+    public const string NewestVersion = "2.0.0";
 
     // Oldest first.
     private static readonly string[] Commits =
     [
         "953787d", "4e19bcd", "a566b0b", "edb48dde", "ebbf8e6a", "909d16e1", "88bc5118", "878e7b8f", "2550597c",
-        "a88ec3be", "94960a2d",
+        "a88ec3be", "94960a2d", "30c6a4aa",
     ];
 
     public static string Newest => Commits[^1];

@@ -121,6 +121,12 @@ async function review() {
   return { noon, comesBack };
 }
 
+/** Leaves one edit under Recently discarded. */
+async function discardAnEdit() {
+  await edit("heal-run", "// An edit that I took back.");
+  await cell("heal-run").getByRole("button", { name: "Undo changes" }).click();
+}
+
 async function changeSettingsAndExport() {
   const anchor = "three-things-to-remember";
   await open("00-start-here.html");
@@ -186,6 +192,7 @@ const shared = await shareAnswer();
 await keepBothAnswers(shared.link);
 await solve("ex1-stub");
 await edit("task-1-make", "var built = \"by me\";");
+await discardAnEdit();
 await answerQuestions();
 for (const id of ["stale-read", "two-leaders"]) await solveMission(id);
 save("review", await review());

@@ -1,6 +1,7 @@
 // Usage: node capture-editor.mjs COMMIT CHECKOUT
 // Uses a release's VS Code extension as a reader would, and writes what it stored next to this script:
-// COMMIT.kept.zip (a "-mine" notebook with its answers), COMMIT.answers.json and COMMIT.editor.json (the bookmarks).
+// COMMIT.kept.zip (a "-mine" notebook with its answers), COMMIT.answers.json, COMMIT.editor.json (the bookmarks) and
+// COMMIT.editor-state.json (what an export carries).
 // Build the release in CHECKOUT and Chapters.Tests here, and set FUNDAMENTALS_CODE_SERVER. Needs zip and unzip.
 // Set CHROMIUM if the browser isn't /usr/bin/chromium. The cells and buttons named here are the newest release's.
 import { execFileSync, spawn } from "node:child_process";
@@ -127,6 +128,33 @@ async function readToTheEnd() {
   writeFileSync(pathOf(`${commit}.editor.json`), `${JSON.stringify({ halfRead, pastCore }, null, 1)}\n`);
 }
 
+async function runCommand(name) {
+  await page.keyboard.press("F1");
+  await page.locator(".quick-input-box input").fill(`>${name}`);
+  await page.locator(".quick-input-list .monaco-list-row", { hasText: name }).first().click();
+}
+
+/** Edits every cell, so that it doesn't matter which one is selected. */
+async function editTheChapter() {
+  const path = join(workspace, "00-start-here.ipynb");
+  const notebook = JSON.parse(readFileSync(path, "utf8"));
+  for (const cell of notebook.cells) cell.source = [cell.source, "\n\n// Mine."].flat();
+  writeFileSync(path, JSON.stringify(notebook));
+  await text().getByText("// Mine.").first().waitFor({ state: "attached" });
+}
+
+async function replaceWorkAndExport() {
+  await editTheChapter();
+  await runCommand("Course: Restore This Cell");
+  await page.getByText("Restored the cell").first().waitFor();
+  await runCommand("Course: Start This Chapter Over");
+  await page.getByText("The chapter is as new").first().waitFor();
+  await runCommand("Course: Export My Work");
+  await page.getByText("Your work is in my-course.zip").first().waitFor();
+  const state = execFileSync("unzip", ["-p", "my-course.zip", "*/editor-state.json"], { cwd: workspace });
+  writeFileSync(pathOf(`${commit}.editor-state.json`), state);
+}
+
 install();
 const browser = await chromium.launch({
   executablePath: process.env.CHROMIUM ?? "/usr/bin/chromium",
@@ -143,6 +171,7 @@ try {
   await keepEarlierVersion();
   await readToTheEnd();
   await answer();
+  await replaceWorkAndExport();
 } finally {
   await browser.close();
   server.once("exit", () => rmSync(root, { recursive: true, maxRetries: 5 }));

@@ -29,8 +29,14 @@ solve() {
         '(.cells[] | select(.id == $cell)).source = ($solutions[0].cells[] | select(.id == $solution)).source' \
         "$notebook" >"$work/edited"
     mv "$work/edited" "$notebook"
-    jq -cn --arg path "$notebook" '{Notebook: $path, Result: $path, RecordsMutations: false}' |
-        cli execute | grep -x 'ended: null'
+    # The worker stops as soon as its input closes, so that stays open until it has reported.
+    coproc worker { cli execute; }
+    local input=${worker[1]} result
+    jq -cn --arg path "$notebook" '{Notebook: $path, Result: $path, RecordsMutations: false}' >&"$input"
+    result=$(grep -m 1 '^ended: ' <&"${worker[0]}")
+    exec {input}>&-
+    wait || true
+    [ "$result" = 'ended: null' ]
 }
 
 # Fixes tickets 1 and 2, with one edited file and one new file, and checks the fixes with the release's own tests.
