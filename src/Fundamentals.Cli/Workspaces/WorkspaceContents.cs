@@ -19,7 +19,7 @@ internal static class WorkspaceContents
     private static readonly (string From, string To, string[] Extensions)[] Folders =
     [
         (Repository.NotebooksFolderName, "", [".ipynb", ".csx"]),
-        ("docs", "docs", [".md", ".png", ".svg", ".yaml"]),
+        ("docs", "docs", [".md", ".png", ".svg"]),
         ("src/Fundamentals.Core", "src/Fundamentals.Core", [".cs", ".md"]),
         ("src/Fundamentals", "src/Fundamentals", [".cs"]),
         // The rest of this project is the graders, which give away the answers.

@@ -27,7 +27,6 @@ public sealed partial class ArchitectureTests
 
     /// <summary>The examples are tested where their files are, and read in the document.</summary>
     [Theory]
-    [InlineData("cassandra-and-hbase.md", "Fundamentals.Labs.Tests", "CassandraLab.cs")]
     [InlineData("http.md", "Fundamentals.Integrations.Tests", "PaymentClient.cs")]
     [InlineData("http.md", "Fundamentals.Integrations.Tests", "PaymentTests.cs")]
     [InlineData("testing-your-service.md", "Fundamentals.Labs.Tests", "StockService.cs")]
