@@ -58,6 +58,7 @@ public sealed record DottedVersionVector(Dot Dot, VersionVector Context)
 /// </remarks>
 /// <param name="Node">The node that accepted the write.</param>
 /// <param name="Counter">The write's sequence number at that node, starting at 1.</param>
+[method: JsonConstructor]
 public readonly record struct Dot(string Node, long Counter) : IComparable<Dot>
 {
     /// <summary>Gets the node that accepted the write.</summary>

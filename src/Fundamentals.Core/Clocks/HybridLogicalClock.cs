@@ -28,7 +28,10 @@ public sealed record HybridLogicalClock
         Timestamp = new HybridTimestamp(DateTimeOffset.MinValue, 0, node);
     }
 
-    private HybridLogicalClock(HybridTimestamp timestamp, TimeSpan? maxOffset) => (Timestamp, MaxOffset) = (timestamp, maxOffset);
+    /// <summary>Restores a node's clock from the timestamp of its latest event.</summary>
+    [JsonConstructor]
+    public HybridLogicalClock(HybridTimestamp timestamp, TimeSpan? maxOffset = null)
+        : this(timestamp.Node, maxOffset) => Timestamp = timestamp;
 
     /// <summary>
     /// Gets how far a received timestamp may be ahead of the node's physical clock, or null for no limit.
@@ -89,6 +92,7 @@ public sealed record HybridLogicalClock
 /// <param name="Physical">The highest physical time known at the event, in UTC: <c>l</c> in the paper.</param>
 /// <param name="Logical">The counter, <c>c</c> in the paper, at least 0.</param>
 /// <param name="Node">The node where the event happened. In a tie, the smaller name (ordinal) comes first.</param>
+[JsonConverter(typeof(ClockJsonConverter))]
 public readonly record struct HybridTimestamp(DateTimeOffset Physical, long Logical, string Node) : IComparable<HybridTimestamp>
 {
     /// <summary>Gets the highest physical time known at the event, in UTC.</summary>
@@ -120,8 +124,9 @@ public readonly record struct HybridTimestamp(DateTimeOffset Physical, long Logi
         return Logical != other.Logical ? Logical.CompareTo(other.Logical) : string.CompareOrdinal(Node, other.Node);
     }
 
-    /// <summary>Formats the timestamp like <c>00:00:01.25+3@paris</c>, omitting the date and a counter of 0.</summary>
-    public override string ToString() => $"{Physical:HH:mm:ss.FFFFFFF}{(Logical > 0 ? $"+{Logical}" : "")}@{Node}";
+    /// <summary>Formats the timestamp like <c>2030-01-01T00:00:01.25+3@paris</c>, omitting a counter of 0.</summary>
+    public override string ToString() =>
+        Invariant($"{Physical:yyyy-MM-ddTHH:mm:ss.FFFFFFF}{(Logical > 0 ? $"+{Logical}" : "")}@{Node}");
 }
 
 /// <summary>

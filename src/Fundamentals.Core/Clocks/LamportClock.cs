@@ -19,7 +19,10 @@ public sealed record LamportClock
         Timestamp = new LamportTimestamp(0, node);
     }
 
-    private LamportClock(LamportTimestamp timestamp) => Timestamp = timestamp;
+    /// <summary>Restores a node's clock from the timestamp of its latest event.</summary>
+    [JsonConstructor]
+    public LamportClock(LamportTimestamp timestamp)
+        : this(timestamp.Node) => Timestamp = timestamp;
 
     /// <summary>Gets the timestamp of the node's latest event. The counter is 0 before the first.</summary>
     public LamportTimestamp Timestamp { get; }
@@ -48,6 +51,7 @@ public sealed record LamportClock
 /// </remarks>
 /// <param name="Counter">The counter, at least 0.</param>
 /// <param name="Node">The node where the event happened. In a tie, the smaller name (ordinal) comes first.</param>
+[JsonConverter(typeof(ClockJsonConverter))]
 public readonly record struct LamportTimestamp(long Counter, string Node) : IComparable<LamportTimestamp>
 {
     /// <summary>Gets the counter, at least 0.</summary>

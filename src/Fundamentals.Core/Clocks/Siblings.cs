@@ -18,7 +18,7 @@ namespace Fundamentals.Clocks;
 /// loses its state must therefore rejoin under a new name.
 /// </para>
 /// </remarks>
-/// <typeparam name="T">The type of the values.</typeparam>
+/// <typeparam name="T">The type of the values. A copy of a value must equal it, as a string does.</typeparam>
 public sealed record Siblings<T>
 {
     private readonly ImmutableArray<DottedValue<T>> _versions;
@@ -27,6 +27,16 @@ public sealed record Siblings<T>
     public Siblings()
         : this(VersionVector.Zero, [])
     {
+    }
+
+    /// <summary>Restores a stored state.</summary>
+    /// <exception cref="ArgumentException">A version's dot is repeated, or isn't in the context.</exception>
+    [JsonConstructor]
+    public Siblings(VersionVector context, IReadOnlyList<DottedValue<T>> versions)
+        : this(context ?? throw new ArgumentNullException(nameof(context)), versions.AsEnumerable())
+    {
+        if (versions.Select(version => version.Dot).Distinct().Count(context.Covers) < versions.Count)
+            throw new ArgumentException($"Each version needs a dot of its own in {context}.", nameof(versions));
     }
 
     private Siblings(VersionVector context, IEnumerable<DottedValue<T>> versions) => (Context, _versions) = (context, [.. versions.OrderBy(version => version.Dot)]);
@@ -38,6 +48,7 @@ public sealed record Siblings<T>
     public IReadOnlyList<DottedValue<T>> Versions => _versions;
 
     /// <summary>Gets the current values, sorted by dot.</summary>
+    [JsonIgnore]
     public IEnumerable<T> Values => _versions.Select(version => version.Value);
 
     /// <summary>
@@ -97,7 +108,8 @@ public sealed record Siblings<T>
     public override string ToString() => $"{(_versions.IsEmpty ? "nothing" : string.Join(" | ", Values))} {Context}";
 
     private static bool IsSame(DottedValue<T> mine, T theirs) => EqualityComparer<T>.Default.Equals(mine.Value, theirs) ? true : throw new InvalidOperationException(
-        $"The dot {mine.Dot} is two values, '{mine.Value}' and '{theirs}': {mine.Dot.Node} has used it twice. A node that has lost its memory must come back under another name.");
+        $"The dot {mine.Dot} is two values, '{mine.Value}' and '{theirs}': {mine.Dot.Node} has used it twice. A node that has lost its memory must come back under another name, "
+        + "and values must have value equality, which a list or an array lacks.");
 }
 
 /// <summary>A value and the dot of the write that created it.</summary>

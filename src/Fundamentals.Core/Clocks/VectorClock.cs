@@ -11,6 +11,7 @@ namespace Fundamentals.Clocks;
 /// (Charron-Bost, "Concerning the Size of Logical Clocks in Distributed Systems", 1991). The clock is immutable.
 /// Lookups are O(log n) for n nodes, and other operations are O(n).
 /// </remarks>
+[JsonConverter(typeof(ClockJsonConverter))]
 public sealed record VectorClock
 {
     private readonly Counters _counters;

@@ -9,6 +9,7 @@ namespace Fundamentals.Clocks;
 /// concurrent writes that the same node accepted; use <see cref="DottedVersionVector"/> or <see cref="Siblings{T}"/>
 /// for that. The vector is immutable. Looking up one node is O(log n) for n nodes, and other operations are O(n).
 /// </remarks>
+[JsonConverter(typeof(ClockJsonConverter))]
 public sealed record VersionVector
 {
     private readonly Counters _counters;

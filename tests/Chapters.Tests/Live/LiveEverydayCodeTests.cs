@@ -33,4 +33,27 @@ public sealed class LiveEverydayCodeTests(LiveEngine engine)
             return output;
         }
     }
+
+    [Fact]
+    public async Task Json_Clocks_ComeBackEqual()
+    {
+        var page = await engine.OpenAsync();
+        await page.RunAsync("#!import \"setup.csx\"");
+
+        await page.RunAsync("""
+            using System.Text.Json;
+            bool Survives<T>(T sent) => sent.Equals(JsonSerializer.Deserialize<T>(JsonSerializer.Serialize(sent)));
+            bool[] results =
+            [
+                Survives(new LamportClock("a").Tick()),
+                Survives(new HybridLogicalClock("a").Tick(DateTimeOffset.UnixEpoch)),
+                Survives(VectorClock.Zero.Increment("a")),
+                Survives(new Siblings<int>().Write(VersionVector.Zero, "a", 7)),
+            ];
+            Console.Write(string.Join(' ', results));
+            """);
+
+        Assert.Contains("True True True True", await page.LastOutputsAsync());
+        await page.CloseAsync();
+    }
 }

@@ -42,7 +42,7 @@ public sealed class HybridLogicalClockTests
 
         var error = Assert.Throws<ClockOffsetException>(() => clock.Receive(sent, Start));
         Assert.Equal((sent, TimeSpan.FromMilliseconds(101)), (error.Refused, error.Offset));
-        Assert.Equal("a refused the timestamp 00:00:00.101+7@b: it is 101 ms ahead of a's clock, and 100 ms is allowed. The clock of b or of a is wrong.", error.Message);
+        Assert.Equal("a refused the timestamp 2030-01-01T00:00:00.101+7@b: it is 101 ms ahead of a's clock, and 100 ms is allowed. The clock of b or of a is wrong.", error.Message);
     }
 
     [Fact]
@@ -82,10 +82,10 @@ public sealed class HybridLogicalClockTests
     }
 
     [Theory]
-    [InlineData(12_500_000, 3, "00:00:01.25+3@paris")]
-    [InlineData(12_500_001, 0, "00:00:01.2500001@paris")]
-    [InlineData(0, 0, "00:00:00@paris")]
-    public void ToString_Timestamp_IsShort(long ticks, int logical, string text) => Assert.Equal(text, new HybridTimestamp(Start.AddTicks(ticks), logical, "paris").ToString());
+    [InlineData(12_500_000, 3, "2030-01-01T00:00:01.25+3@paris")]
+    [InlineData(12_500_001, 0, "2030-01-01T00:00:01.2500001@paris")]
+    [InlineData(0, 0, "2030-01-01T00:00:00@paris")]
+    public void ToString_Timestamp_HasItsDate(long ticks, int logical, string text) => Assert.Equal(text, new HybridTimestamp(Start.AddTicks(ticks), logical, "paris").ToString());
 
     [Fact]
     public void HybridTimestamp_WithoutNameOrWithNegativeCounter_Throws()

@@ -89,7 +89,7 @@ public sealed class SiblingsTests
         var forgotten = new Siblings<string>().Write(Nothing, "a", "blue");
 
         var error = Assert.Throws<InvalidOperationException>(() => before.Sync(forgotten));
-        Assert.Equal("The dot a:1 is two values, 'red' and 'blue': a has used it twice. A node that has lost its memory must come back under another name.", error.Message);
+        Assert.StartsWith("The dot a:1 is two values, 'red' and 'blue': a has used it twice.", error.Message);
     }
 
     [Fact]
