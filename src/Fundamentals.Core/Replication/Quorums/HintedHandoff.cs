@@ -11,71 +11,69 @@ namespace Fundamentals.Replication;
 internal sealed class HintedHandoff
 {
     private readonly QuorumReplica _replica;
-    private readonly LinkedList<Delivery> _hints = [];
-    private readonly Dictionary<long, LinkedListNode<Delivery>> _byRequestId = [];
-    private readonly Dictionary<string, List<LinkedListNode<Delivery>>> _byKey = new(StringComparer.Ordinal);
+
+    // Each replica's hints, sorted by request ID, so the oldest comes first.
+    private readonly Dictionary<string, SortedDictionary<long, QuorumReplica.Hint>> _byOwner = [];
+    private readonly Dictionary<(string Owner, string Key), long> _requestIds = [];
+    private readonly HashSet<string> _probed = [];
 
     public HintedHandoff(QuorumReplica replica, QuorumOptions options)
     {
         _replica = replica;
         if (options.HintedHandoffInterval is { } interval)
-            replica.Every(interval, "handoff", () => _hints.Count > 0, DeliverHints);
+            replica.Every(interval, "handoff", () => _requestIds.Count > 0, Probe);
     }
 
     /// <summary>Gets the hints, oldest first.</summary>
-    public IReadOnlyList<QuorumReplica.Hint> Hints => [.. _hints.Select(entry => entry.Hint)];
+    public IReadOnlyList<QuorumReplica.Hint> Hints =>
+        [.. _byOwner.Values.SelectMany(hints => hints).OrderBy(entry => entry.Key).Select(entry => entry.Value)];
 
     /// <summary>Stores a hint, merging it with any earlier one for the same replica and key.</summary>
     public void AddHint(string owner, string key, Versioned version)
     {
-        var earlier = HintsFor(key).Find(entry => entry.Value.Hint.Owner == owner);
-        var merged = earlier?.Value.Hint.Version.Merge(version) ?? version;
-        if (merged == earlier?.Value.Hint.Version)
+        var earlier = Find(owner, key);
+        var merged = earlier?.Merge(version) ?? version;
+        if (merged == earlier)
             return;
+        _byOwner.TryAdd(owner, []);
+        if (_requestIds.Remove((owner, key), out var requestId))
+            _byOwner[owner].Remove(requestId);
 
         // A new request ID keeps a late acknowledgment of the previous version from deleting this one.
-        var delivery = new Delivery(_replica.Node.NewRequest(), new QuorumReplica.Hint(owner, key, merged));
-        if (earlier is null)
-            Append(delivery);
-        else
-            Replace(earlier, delivery);
+        requestId = _replica.Node.NewRequest();
+        _requestIds.Add((owner, key), requestId);
+        _byOwner[owner].Add(requestId, new QuorumReplica.Hint(owner, key, merged));
     }
 
     /// <summary>Returns the merged version of all hints for a key, which a fallback node uses to serve reads.</summary>
     public Versioned? Find(string key) =>
-        HintsFor(key).Select(entry => entry.Value.Hint.Version).Aggregate((Versioned?)null, Versioned.Merge);
+        _byOwner.Keys.Select(owner => Find(owner, key)).Aggregate((Versioned?)null, Versioned.Merge);
 
-    /// <summary>Deletes the hint that an acknowledgment refers to, if there is one.</summary>
-    public void OnDelivered(long requestId)
+    /// <summary>Deletes the hint that an acknowledgment refers to, and follows a probe with the other hints.</summary>
+    public void OnStored(string owner, long requestId)
     {
-        if (!_byRequestId.Remove(requestId, out var entry))
-            return;
-        _hints.Remove(entry);
-        _byKey[entry.Value.Hint.Key].Remove(entry);
+        if (_byOwner.TryGetValue(owner, out var hints) && hints.Remove(requestId, out var hint))
+            _requestIds.Remove((owner, hint.Key));
+        if (_probed.Remove(owner))
+            Send(_byOwner[owner]);
     }
 
-    private List<LinkedListNode<Delivery>> HintsFor(string key) => _byKey.GetValueOrDefault(key) ?? [];
+    private Versioned? Find(string owner, string key) =>
+        _requestIds.TryGetValue((owner, key), out var requestId) ? _byOwner[owner][requestId].Version : null;
 
-    private void Append(Delivery delivery)
+    // A replica that is still down costs one message per interval, however many hints are waiting for it.
+    private void Probe()
     {
-        var entry = _hints.AddLast(delivery);
-        _byRequestId.Add(delivery.RequestId, entry);
-        _byKey[delivery.Hint.Key] = [.. HintsFor(delivery.Hint.Key), entry];
+        foreach (var (owner, hints) in _byOwner.Where(entry => entry.Value.Count > 0))
+        {
+            _probed.Add(owner);
+            Send(hints.Take(1));
+        }
     }
 
-    private void Replace(LinkedListNode<Delivery> entry, Delivery delivery)
+    private void Send(IEnumerable<KeyValuePair<long, QuorumReplica.Hint>> hints)
     {
-        _byRequestId.Remove(entry.Value.RequestId);
-        _byRequestId.Add(delivery.RequestId, entry);
-        entry.Value = delivery;
-    }
-
-    private void DeliverHints()
-    {
-        foreach (var (requestId, hint) in _hints)
+        foreach (var (requestId, hint) in hints)
             _replica.Send(hint.Owner, new QuorumReplica.StoreCopy(hint.Key, hint.Version), requestId);
     }
-
-    /// <summary>A hint, and the ID of the request that hands it off.</summary>
-    private sealed record Delivery(long RequestId, QuorumReplica.Hint Hint);
 }

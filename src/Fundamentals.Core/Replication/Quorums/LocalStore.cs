@@ -9,7 +9,7 @@ namespace Fundamentals.Replication;
 /// With <see cref="QuorumOptions.TombstonesKeptFor"/> set, deleted data can come back: once the tombstone is purged, an
 /// older write from a replica that missed the delete looks new.
 /// </remarks>
-internal sealed class LocalStore(QuorumReplica replica, QuorumOptions options)
+internal sealed class LocalStore(QuorumReplica replica, QuorumOptions options, Versioning versioning)
 {
     private readonly SortedDictionary<string, Versioned> _versions = new(StringComparer.Ordinal);
 
@@ -52,15 +52,18 @@ internal sealed class LocalStore(QuorumReplica replica, QuorumOptions options)
         replica.After(left > TimeSpan.Zero ? left : TimeSpan.Zero, $"tombstone of {key} is old", () =>
         {
             // Skip the purge if the key has been written since.
-            if (Find(key) == version && _versions.Remove(key))
-                ChangedKeys.Add(key);
+            if (Find(key) != version)
+                return;
+            _versions.Remove(key);
+            versioning.Forget(key);
+            ChangedKeys.Add(key);
         });
     }
 
     /// <summary>Returns the time until a tombstone expires, or null if the version never does.</summary>
     private TimeSpan? TimeLeft(Versioned version)
     {
-        if (!version.IsTombstone || options.TombstonesKeptFor is not { } time)
+        if (!version.IsTombstone || options is not { PurgesTombstones: true, TombstonesKeptFor: { } time })
             return null;
         var now = replica.Node.Now;
         var age = now - (version.DeletedAt ?? now);

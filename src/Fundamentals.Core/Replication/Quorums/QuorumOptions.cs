@@ -6,30 +6,36 @@ namespace Fundamentals.Replication;
 /// </summary>
 public sealed record QuorumOptions
 {
+    private readonly int? _readQuorum;
+    private readonly int? _writeQuorum;
+
     /// <summary>
     /// Gets settings that make the store linearizable: a write queries a read quorum before choosing its version, and a
-    /// read writes its result back before responding. Both rules are required.
+    /// read writes its result back before responding. Both rules are required. While they are on, a replica refuses any
+    /// change to these settings that would break linearizability.
     /// </summary>
     public static QuorumOptions Linearizable { get; } = new()
     {
         ConflictResolution = ConflictRule.LamportClock,
         VersionFromQuorum = true,
         ReadRepair = ReadRepair.Blocking,
+        IsFromLinearizable = true,
     };
 
     /// <summary>Gets N, the number of replicas of each key, from 1 to the number of nodes. Default: 3.</summary>
     public int ReplicationFactor { get; init; } = 3;
 
     /// <summary>
-    /// Gets R, the number of replicas that must respond to a read, from 1 to N. A request can override it. Default: 2.
+    /// Gets R, the number of replicas that must respond to a read, from 1 to N. A request can override it. Default: a
+    /// majority of N.
     /// </summary>
-    public int ReadQuorum { get; init; } = 2;
+    public int ReadQuorum { get => _readQuorum ?? Majority; init => _readQuorum = value; }
 
     /// <summary>
     /// Gets W, the number of replicas that must acknowledge a write, from 1 to N. A request can override it. Default:
-    /// 2.
+    /// a majority of N.
     /// </summary>
-    public int WriteQuorum { get; init; } = 2;
+    public int WriteQuorum { get => _writeQuorum ?? Majority; init => _writeQuorum = value; }
 
     /// <summary>Gets how conflicting versions are resolved. Default: last write wins, by wall clock.</summary>
     public ConflictRule ConflictResolution { get; init; } = ConflictRule.PhysicalClock;
@@ -51,7 +57,7 @@ public sealed record QuorumOptions
 
     /// <summary>
     /// Gets how long a coordinator waits for a replica before it tries the next node in the preference list. Must be
-    /// positive. Default: 50 ms.
+    /// positive, and less than <see cref="Timeout"/>. Default: 50 ms.
     /// </summary>
     public TimeSpan StandInAfter { get; init => field = Require.Positive(value, nameof(StandInAfter)); } = TimeSpan.FromMilliseconds(50);
 
@@ -82,6 +88,12 @@ public sealed record QuorumOptions
     /// <summary>Gets the settings of the hash ring that places keys when there are more than N nodes.</summary>
     public RingOptions Ring { get; init => field = value ?? throw new ArgumentNullException(nameof(value)); } = RingOptions.Default;
 
+    internal bool PurgesTombstones => TombstonesKeptFor < TimeSpan.MaxValue;
+
+    private bool IsFromLinearizable { get; init; }
+
+    private int Majority => (ReplicationFactor / 2) + 1;
+
     /// <summary>Throws unless the options are valid for a store with this many nodes.</summary>
     internal static QuorumOptions Checked(QuorumOptions options, int nodes)
     {
@@ -95,7 +107,24 @@ public sealed record QuorumOptions
             !options.VersionFromQuorum || options.ConflictResolution is ConflictRule.LamportClock or ConflictRule.HybridLogicalClock,
             "VersionFromQuorum requires ConflictResolution to be LamportClock or HybridLogicalClock",
             options);
+        var triesOtherNodes = nodes > n && (options.SloppyQuorum || options.ConflictResolution is ConflictRule.Siblings);
+        Require.That(
+            !triesOtherNodes || options.StandInAfter < options.Timeout,
+            "StandInAfter must be less than Timeout, or a request fails before it tries another node",
+            options);
+        if (options is { IsFromLinearizable: true, VersionFromQuorum: true, ReadRepair: ReadRepair.Blocking })
+            options.RequireLinearizable(nodes);
         return options;
+    }
+
+    private void RequireLinearizable(int nodes)
+    {
+        Forbid(ReadQuorum + WriteQuorum <= ReplicationFactor, "R + W ≤ N, because a read can miss a write");
+        Forbid(SloppyQuorum && nodes > ReplicationFactor, "SloppyQuorum, because VersionFromQuorum can miss a write");
+        Forbid(PurgesTombstones, "TombstonesKeptFor, because a deleted value can come back");
+
+        void Forbid(bool isSet, string setting) => Require.That(
+            !isSet, $"Linearizable doesn't hold with {setting}. For a weaker store, start from new QuorumOptions()", this);
     }
 }
 

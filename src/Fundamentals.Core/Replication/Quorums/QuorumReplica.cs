@@ -33,8 +33,8 @@ public sealed class QuorumReplica : Protocol, ITrackedReplica
     {
         options = QuorumOptions.Checked(options ?? new QuorumOptions(), Peers.Count + 1);
         _preferenceList = new PreferenceList(Peers, options);
-        _store = new LocalStore(this, options);
         _versioning = Versioning.Of(options.ConflictResolution);
+        _store = new LocalStore(this, options, _versioning);
         _handoff = new HintedHandoff(this, options);
         _antiEntropy = new AntiEntropy(this, options, _preferenceList, _store);
         _reads = new ReadCoordinator(this, options, _preferenceList);
@@ -84,14 +84,17 @@ public sealed class QuorumReplica : Protocol, ITrackedReplica
                 break;
             case MakeVersion { Write: var write } when IsNew(message):
                 var version = _versioning.NewVersion(Node, _store.Find(write.Key), write);
-                Store(new StoreCopy(write.Key, version));
+                if (Owns(write.Key))
+                    Store(new StoreCopy(write.Key, version));
+                else
+                    _versioning.Forget(write.Key);
                 Reply(message, new CopyAnswer(version));
                 break;
             case CopyAnswer late:
                 Observe(late.Version);
                 break;
             case StoredAnswer:
-                _handoff.OnDelivered(message.Request);
+                _handoff.OnStored(message.From, message.Request);
                 break;
             case CompareRanges compare:
                 _antiEntropy.OnCompareRanges(message.From, compare);

@@ -37,7 +37,7 @@ internal sealed class QuorumRound(
     /// Gets the substitutes for unresponsive nodes. Default: the rest of the preference list in a sloppy quorum, and
     /// otherwise none.
     /// </summary>
-    public IEnumerable<string> Fallbacks { get; init; } = options.SloppyQuorum ? preferenceList.FallbacksFor(key) : [];
+    public IEnumerable<string> Fallbacks { get; init; } = preferenceList.FallbacksFor(key);
 
     /// <summary>Gets how many of the <see cref="Nodes"/> must respond, directly or through a fallback.</summary>
     public required int Quorum { get; init; }

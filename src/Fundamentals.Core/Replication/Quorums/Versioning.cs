@@ -4,7 +4,7 @@ namespace Fundamentals.Replication;
 internal abstract class Versioning
 {
     /// <summary>
-    /// Gets a value indicating whether a new version depends on the stored one, so that only a replica can create it.
+    /// Gets a value indicating whether a new version depends on the stored one, so that a replica should create it.
     /// </summary>
     public virtual bool RequiresReplica => false;
 
@@ -30,6 +30,11 @@ internal abstract class Versioning
 
     /// <summary>Advances the logical clock, if there is one, past a version that the node has seen.</summary>
     public virtual void Observe(INode node, Versioned version)
+    {
+    }
+
+    /// <summary>Notes that the node no longer stores the versions that it has created for a key.</summary>
+    public virtual void Forget(string key)
     {
     }
 
@@ -84,20 +89,25 @@ internal abstract class Versioning
     }
 
     /// <summary>
-    /// Gives the write the next dot after the stored version. A node that has lost its memory doesn't know it, and must
-    /// not reuse a dot, so each incarnation writes under its own random actor ID.
+    /// Gives the write the next dot after the stored version. Without that version, a node could reuse a dot, so it
+    /// writes under a new actor ID after it has lost its memory or purged the key.
     /// </summary>
     private sealed class BySiblings : Versioning
     {
-        private string? _actorId;
+        private readonly Dictionary<string, string> _actorByKey = new(StringComparer.Ordinal);
+        private string? _incarnation;
+        private long _forgottenKeys;
 
         public override bool RequiresReplica => true;
 
+        public override void Forget(string key) => _forgottenKeys += _actorByKey.Remove(key) ? 1 : 0;
+
         protected override Versioned CreateVersion(INode node, Versioned? current, QuorumWrite write)
         {
-            _actorId ??= $"{node.Name}#{node.Random.Next(1 << 24):x6}";
+            _incarnation ??= $"{node.Name}#{node.Random.Next(1 << 24):x6}";
+            _actorByKey.TryAdd(write.Key, _forgottenKeys == 0 ? _incarnation : $"{_incarnation}.{_forgottenKeys}");
             var known = current is null ? new Siblings<string?>() : ((SiblingVersions)current).Set;
-            var siblings = known.Write(write.Seen ?? VersionVector.Zero, _actorId, write.Value);
+            var siblings = known.Write(write.Seen ?? VersionVector.Zero, _actorByKey[write.Key], write.Value);
             return new SiblingVersions(siblings) { DeletedAt = current?.DeletedAt };
         }
     }

@@ -2,7 +2,7 @@ namespace Fundamentals.Replication;
 
 /// <summary>
 /// Coordinates a put(): creates a version, sends it to all N replicas, and responds once W have stored it (Dynamo,
-/// section 4.5). Any node can coordinate, but with siblings a replica must create the version.
+/// section 4.5). Any node can coordinate, but with siblings it asks a replica to create the version.
 /// </summary>
 /// <remarks>
 /// An acknowledged write is stored on W nodes, which may include fallback nodes in a sloppy quorum. A failed write
@@ -33,7 +33,6 @@ internal sealed class WriteCoordinator(
     {
         new QuorumRound(replica, options, preferenceList, write.Key)
         {
-            Fallbacks = [],
             Quorum = options.ReadQuorum,
             CreateRequest = _ => new FetchCopy(write.Key),
             OnQuorum = _ => Replicate(request, write, versioning.NewVersion(replica.Node, store.Find(write.Key), write)),
@@ -42,8 +41,8 @@ internal sealed class WriteCoordinator(
     }
 
     /// <summary>
-    /// Tries the replicas in turn until one creates the version. If a slow replica creates one too, the key gets two
-    /// siblings with the same value.
+    /// Tries the replicas in turn, and then a sloppy quorum's fallbacks, until one creates the version. If a slow node
+    /// creates one too, the key gets two siblings with the same value.
     /// </summary>
     private void VersionAtReplica(Message request, QuorumWrite write)
     {
@@ -51,7 +50,7 @@ internal sealed class WriteCoordinator(
         new QuorumRound(replica, options, preferenceList, write.Key)
         {
             Nodes = [replicas[0]],
-            Fallbacks = replicas.Skip(1),
+            Fallbacks = replicas.Skip(1).Concat(preferenceList.FallbacksFor(write.Key)),
             Quorum = 1,
             CreateRequest = _ => new MakeVersion(write),
             OnQuorum = round => Replicate(request, write, round.Merged!),

@@ -92,4 +92,22 @@ public sealed class HintedHandoffTests
         world.Simulation.RunUntilIdle();
         Assert.Equal("2", world.Do(owners[0], client => client.Read("x")));
     }
+
+    [Fact]
+    public void Handoff_ManyHintsForADeadOwner_SendsOnePerIntervalUntilItIsBack()
+    {
+        var world = new QuorumWorld(new QuorumOptions { SloppyQuorum = true }, "a", "b", "c", "d");
+        var down = world.Simulation.Faults.Crash("d");
+        foreach (var key in Enumerable.Range(1, 100))
+            world.Do("a", client => client.Write($"cart {key}", "1"));
+        world.Simulation.RunFor(1.Seconds);
+        var before = world.Simulation.Network.MessageCount;
+
+        world.Simulation.RunFor(200.Milliseconds);
+        Assert.Equal(3, world.Simulation.Network.MessageCount - before);
+
+        down.Dispose();
+        world.Simulation.RunFor(250.Milliseconds);
+        Assert.Empty(world.Store.Disagreements);
+    }
 }

@@ -11,6 +11,17 @@ public sealed class QuorumPropertiesTests
 {
     private static readonly string[] Five = ["a", "b", "c", "d", "e"];
 
+    private static readonly QuorumOptions BothRules = new()
+    {
+        ConflictResolution = ConflictRule.LamportClock,
+        VersionFromQuorum = true,
+        ReadRepair = ReadRepair.Blocking,
+    };
+
+    [Fact]
+    public void Linearizable_FiveReplicas_IsLinearizable() => Assert.Empty(Seeds.Failing(
+        seed => NotLinearizable(seed, QuorumOptions.Linearizable with { ReplicationFactor = 5 }, Five), 100));
+
     [Fact]
     public void Linearizable_AnyFaultButLostMemory_IsLinearizable() =>
         Assert.Empty(Seeds.Failing(seed => NotLinearizable(seed, QuorumOptions.Linearizable)));
@@ -36,11 +47,11 @@ public sealed class QuorumPropertiesTests
 
     [Fact]
     public void Linearizable_QuorumsThatDoNotMeet_IsNot() =>
-        Assert.NotEmpty(Seeds.Failing(seed => NotLinearizable(seed, QuorumOptions.Linearizable with { ReadQuorum = 1 }), 200));
+        Assert.NotEmpty(Seeds.Failing(seed => NotLinearizable(seed, BothRules with { ReadQuorum = 1 }), 200));
 
     [Fact]
     public void Linearizable_StandInsVote_IsNot() =>
-        Assert.NotEmpty(Seeds.Failing(seed => NotLinearizable(seed, QuorumOptions.Linearizable with { SloppyQuorum = true }, Five), 200));
+        Assert.NotEmpty(Seeds.Failing(seed => NotLinearizable(seed, BothRules with { SloppyQuorum = true }, Five), 200));
 
     [Fact]
     public void Linearizable_MemoryIsLost_IsNot() =>

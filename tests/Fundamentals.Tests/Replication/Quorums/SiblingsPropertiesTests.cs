@@ -26,6 +26,10 @@ public sealed class SiblingsPropertiesTests
     public void Siblings_SloppyQuorum_NoWriteIsLostThatNoContextCovered() =>
         Assert.Empty(Seeds.Failing(seed => LostOrUndead(seed, ConflictRule.Siblings, sloppy: true)));
 
+    [Fact]
+    public void Siblings_TombstonesArePurged_NoWriteIsLostThatNoContextCovered() =>
+        Assert.Empty(Seeds.Failing(LostAfterPurges, 100));
+
     [Theory]
     [InlineData(ConflictRule.PhysicalClock)]
     [InlineData(ConflictRule.HybridLogicalClock)]
@@ -36,6 +40,47 @@ public sealed class SiblingsPropertiesTests
     [Fact]
     public void Siblings_MemoryIsLost_LosesWrites() =>
         Assert.NotEmpty(Seeds.Failing(seed => LostOrUndead(seed, ConflictRule.Siblings, forgetful: true), 100));
+
+    private static string? LostAfterPurges(ulong seed)
+    {
+        List<string> written = [];
+        HashSet<string> deleted = [];
+        var options = new QuorumOptions
+        {
+            ConflictResolution = ConflictRule.Siblings,
+            SloppyQuorum = true,
+            AntiEntropyInterval = 200.Milliseconds,
+            TombstonesKeptFor = 20.Milliseconds,
+        };
+        var run = new FaultyRun(options) { Nodes = Five, Work = AddClients };
+        var (simulation, store) = run.Run(seed);
+        simulation.RunFor(10.Seconds);
+        var left = Five.SelectMany(node => store[node].Contents.GetValueOrDefault("x", "").Split(" | "));
+        return written.Except(deleted).Except(left).FirstOrDefault();
+
+        void AddClients(ReplicatedStore store)
+        {
+            foreach (var node in Three)
+            {
+                store.AddClient($"at {node}", node, client =>
+                    FaultyRun.Until(client, 3.Seconds, 150.Milliseconds, n => WriteOrDelete(client, $"{node}-{n}")));
+            }
+        }
+
+        async Task WriteOrDelete(StoreClient client, string value)
+        {
+            if (client.Random.Chance(0.3))
+            {
+                await client.Write("x", value);
+                written.Add(value);
+                return;
+            }
+
+            var seen = await client.ReadSiblings("x");
+            deleted.UnionWith(seen.Values);
+            await client.Delete("x", instead: seen);
+        }
+    }
 
     private static string? LostOrUndead(ulong seed, ConflictRule rule, bool sloppy = false, bool forgetful = false, string[]? nodes = null)
     {

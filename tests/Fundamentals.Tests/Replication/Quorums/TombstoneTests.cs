@@ -109,6 +109,36 @@ public sealed class TombstoneTests
     }
 
     [Fact]
+    public void Write_WithAContextFromBeforeAPurge_KeepsTheSiblingThatItNeverRead()
+    {
+        var world = new QuorumWorld(new() { ConflictResolution = ConflictRule.Siblings, TombstonesKeptFor = 1.Seconds });
+        var beforePurge = world.Do("a", async ann =>
+        {
+            await ann.Write("cart", "milk");
+            await ann.Delete("cart", instead: await ann.ReadSiblings("cart"));
+            return await ann.ReadSiblings("cart");
+        });
+        world.Simulation.RunFor(2.Seconds);
+        Assert.Empty(world["a"].Versions);
+
+        world.Do("a", bob => bob.Write("cart", "eggs"));
+        world.Do("a", ann => ann.Write("cart", "tea", instead: beforePurge));
+
+        Assert.Equal("eggs | tea", world.Do("b", client => client.Read("cart")));
+    }
+
+    [Fact]
+    public void Delete_TombstonesKeptForever_AreNeverPurged()
+    {
+        var world = new QuorumWorld(new QuorumOptions { TombstonesKeptFor = TimeSpan.MaxValue });
+
+        world.Do("a", client => client.Delete("x"));
+        world.Simulation.RunUntilIdle();
+
+        Assert.True(world["b"].Versions["x"].IsTombstone);
+    }
+
+    [Fact]
     public void Merge_SiblingsOfTwoDeletions_KnowTheLater()
     {
         var at = new DateTimeOffset(2026, 1, 1, 0, 0, 0, TimeSpan.Zero);
