@@ -28,4 +28,7 @@ public sealed record HistoryEvent(string Process, HistoryEventType Type, string 
 {
     /// <summary>Gets whether a failure has an error, such as a timeout, so that it can't be read as a result.</summary>
     internal bool HasReason { get; init; }
+
+    /// <summary>Gets whether the file has the key as text, instead of as a number or another kind of value.</summary>
+    internal bool IsKeyText { get; init; }
 }

@@ -5,13 +5,18 @@ internal readonly record struct ListValue(long Number, string? Text = null)
 {
     public string Bare => Text ?? Number.ToString(CultureInfo.InvariantCulture);
 
+    /// <summary>Gets a key's name in a report, with quotes only around text that looks like a number.</summary>
+    public string Name => this == AsNumberIfPossible() ? Bare : ToString();
+
+    public static ListValue Of(string text) => new(0, text);
+
     /// <summary>Treats "1" as 1, because many database drivers return as text what was written as a number.</summary>
-    public static ListValue Of(string text) =>
-        text is [(>= '0' and <= '9') or '-', ..]
-        && long.TryParse(text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
-        && number.ToString(CultureInfo.InvariantCulture) == text
+    public ListValue AsNumberIfPossible() =>
+        Text is [(>= '0' and <= '9') or '-', ..]
+        && long.TryParse(Text, NumberStyles.AllowLeadingSign, CultureInfo.InvariantCulture, out var number)
+        && number.ToString(CultureInfo.InvariantCulture) == Text
             ? new ListValue(number)
-            : new ListValue(0, text);
+            : this;
 
     public override string ToString() => Text is null ? Bare : $"\"{Text}\"";
 }

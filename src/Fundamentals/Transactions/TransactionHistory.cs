@@ -68,7 +68,7 @@ public sealed class TransactionHistory
 
     internal string NameOf(int transaction) => Rows[transaction].Name ?? $"T{transaction + 1}";
 
-    internal string KeyName(int key) => Keys[key].Bare;
+    internal string KeyName(int key) => Keys[key].Name;
 
     internal IEnumerable<int> StepsOf(int transaction) =>
         Enumerable.Range(Rows[transaction].FirstStep, Rows[transaction].StepCount);

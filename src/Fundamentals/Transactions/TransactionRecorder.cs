@@ -74,7 +74,7 @@ public sealed class RunningTransaction
     private bool _hasEnded;
 
     internal RunningTransaction(TransactionRecorder recorder, string name, string process) =>
-        (_recorder, Name, Process) = (recorder, name, ListValue.Of(process));
+        (_recorder, Name, Process) = (recorder, name, ListValue.Of(process).AsNumberIfPossible());
 
     /// <summary>Gets the transaction's name in reports.</summary>
     public string Name { get; }
@@ -113,7 +113,10 @@ public sealed class RunningTransaction
     /// <summary>Records that the client doesn't know the outcome, for example because the commit timed out.</summary>
     public void Unknown() => End(Outcome.Unknown);
 
-    private static ListValue ToValue(object? value, string parameter) => ValueList.Normalize(value) switch
+    private static ListValue ToValue(object? value, string parameter) =>
+        ToExactValue(value, parameter).AsNumberIfPossible();
+
+    private static ListValue ToExactValue(object? value, string parameter) => ValueList.Normalize(value) switch
     {
         long number => new ListValue(number),
         string text => ListValue.Of(text),
@@ -126,7 +129,7 @@ public sealed class RunningTransaction
         lock (_recorder.Lock)
         {
             RequireRunning();
-            Steps.Steps.Add((isAppend, ToValue(key, nameof(key)), Steps.Values.Count, values.Length));
+            Steps.Steps.Add((isAppend, ToExactValue(key, nameof(key)), Steps.Values.Count, values.Length));
             Steps.Values.AddRange(values);
             return this;
         }

@@ -41,6 +41,7 @@ public sealed class TransactionHistoryTests
     [InlineData("{:process 0 :value [[:r :x nil]}", "h:1:32: has a } where a ] should be.")]
     [InlineData("{:process 0 :type}", "h:1:18: has a field with no value.")]
     [InlineData("{:process 0 :process 1}", "h:1:13: has the field 'process' twice.")]
+    [InlineData("{:process 0 :f :txn :f :txn}", "h:1:21: has the field 'f' twice.")]
     [InlineData("{\"process\" 0}", "h:1:2: has no colon after \"process\".")]
     [InlineData("{:type :invoke}", "h:1:1: has no 'process'")]
     [InlineData("{:process nil :type :invoke}", "h:1:1: the process is nil; expected a 64-bit integer")]
@@ -78,6 +79,19 @@ public sealed class TransactionHistoryTests
         });
 
         Assert.Equal([typeof(HistoryFormatException)], errors.OfType<Exception>().Select(error => error.GetType()).Distinct());
+    }
+
+    [Fact]
+    public void Check_KeysThatOnlyLookAlike_AreDifferentLists()
+    {
+        var recorder = new TransactionRecorder();
+        recorder.Begin().Append(1, 7).Commit();
+        recorder.Begin().Read("1").Read(1, "7").Commit();
+
+        var parsed = TransactionHistory.Parse(recorder.History.ToJsonLines());
+
+        Assert.Empty(IsolationChecker.Check(recorder.History).Anomalies);
+        Assert.Empty(IsolationChecker.Check(parsed).Anomalies);
     }
 
     [Fact]

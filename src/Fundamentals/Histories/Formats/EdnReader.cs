@@ -86,8 +86,8 @@ internal sealed partial class EdnReader(string text, string source, ParseProgres
             throw SyntaxError(open, $"has a map whose last name, {ValueList.Show(items[^1])}, has no value.");
         var pairs = progress.Track(items.Chunk(2)).Select(pair => (Name: pair[0], Value: pair[1])).ToList();
         var names = new HashSet<object?>(); // order-free: only tested for membership
-        return pairs.Find(pair => !names.Add(pair.Name)) is { Name: not null } duplicate
-            ? throw SyntaxError(open, $"has a map with {duplicate.Name} twice.")
+        return pairs.FindIndex(pair => !names.Add(pair.Name)) is >= 0 and var repeated
+            ? throw SyntaxError(open, $"has a map with {pairs[repeated].Name ?? "nil"} twice.")
             : new ValueMap(pairs) { Place = place };
     }
 

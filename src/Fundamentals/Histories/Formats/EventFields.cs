@@ -29,6 +29,7 @@ internal static class EventFields
         return new HistoryEvent(Name(fields, "process"), type, Name(fields, "f"), key, fields.GetValueOrDefault("value"), at, line)
         {
             HasReason = fields.GetValueOrDefault("error") is not null,
+            IsKeyText = fields.GetValueOrDefault("key") is string,
         };
     }
 

@@ -38,7 +38,7 @@ public static class HistoryText
         var parsed = json is not null ? JsonHistory.Read(text, source, json, progress)
             : isLog ? JepsenTable.ReadLog(text, source, progress)
             : ReadJepsen(text, source, progress);
-        var events = IndependentKeys.Split(parsed, source);
+        var events = LookalikeKeys.Separate(progress.Track(IndependentKeys.Split(parsed, source)));
         if (failedCasIsAnswer ?? isLog)
             events = events.Select(FailedCas.AsAnswer);
         var history = new EventPairing(source, progress.Step).Pair(progress.Track(events));

@@ -25,7 +25,8 @@ internal static class IndependentKeys
     private static HistoryEvent Split(HistoryEvent item, string source) => item switch
     {
         { Type: HistoryEventType.Fail or HistoryEventType.Info } => item,
-        { Value: ValueList { Count: 2 } pair } => item with { Key = EventFields.Bare(pair[0] ?? "nil"), Value = pair[1] },
+        { Value: ValueList { Count: 2 } pair } =>
+            item with { Key = EventFields.Bare(pair[0] ?? "nil"), IsKeyText = pair[0] is string, Value = pair[1] },
         _ => throw new HistoryFormatException(source, item.Line, $"the {item.Action} answers {ValueList.Show(item.Value)}; expected [key value], as in its request."),
     };
 }

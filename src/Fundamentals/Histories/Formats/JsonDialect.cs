@@ -29,7 +29,13 @@ internal sealed class JsonDialect
     {
         _fields.Clear();
         foreach (var (name, value) in properties)
-            _fields[((string)name!).TrimStart(':')] = value;
+        {
+            // Case and colons don't matter in a known field's name, so "value" and ":Value" are one field.
+            var field = ((string)name!).TrimStart(':');
+            if (!_fields.TryAdd(field, value) && KnownFields.Contains(field))
+                throw new FormatException($"has the field '{field}' twice.");
+        }
+
         if (Field("type") is string and [':', ..])
             StripKeywordColons();
         _hasJepsenMarkers |= _fields.ContainsKey("index") || _fields.ContainsKey("node");

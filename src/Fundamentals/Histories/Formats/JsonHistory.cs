@@ -102,9 +102,12 @@ internal static class JsonHistory
     private static List<(object? Name, object? Value)> ReadObject(ref Utf8JsonReader reader, ParseProgress progress)
     {
         var properties = new List<(object?, object?)>();
+        var names = new HashSet<object?>(); // order-free: only tested for membership
         while (reader.Read() && reader.TokenType != JsonTokenType.EndObject)
         {
             var name = ReadValue(ref reader, progress);
+            if (!names.Add(name))
+                throw new FormatException($"has the field '{name}' twice.");
             reader.Read();
             properties.Add((name, ReadValue(ref reader, progress)));
         }

@@ -13,6 +13,7 @@ internal sealed class ElleReader(TextReader reader, string source, Action<long> 
     private readonly TransactionHistoryBuilder _builder = new(source, checkpoint);
     private readonly EventTimes _times = new(source);
     private readonly HashSet<string> _strings = new(StringComparer.Ordinal);
+    private readonly HashSet<string> _otherFields = new(StringComparer.Ordinal);
     private readonly Stack<char> _closers = [];
     private readonly StepList _steps = new();
 
@@ -70,12 +71,16 @@ internal sealed class ElleReader(TextReader reader, string source, Action<long> 
             throw _scanner.Error($"has '{Shorten(_scanner.Text)}' where an event should begin; expected {Example}.");
         _event = _scanner.Place;
         _value.Clear();
+        _otherFields.Clear();
         var seen = Fields.None;
         Item process = default, type = default, name = default, time = default;
         for (var token = NextInEvent(); token != Token.Close; token = NextInEvent())
         {
             var field = ReadFieldName(token);
-            if ((seen & field) != Fields.None)
+            var isRepeated = field == Fields.None
+                ? !_otherFields.Add(Intern(_scanner.Text.TrimStart(':')))
+                : seen.HasFlag(field);
+            if (isRepeated)
                 throw _scanner.Error($"has the field '{_scanner.Text}' twice.");
             seen |= field;
             var item = ReadFieldValue(field);
@@ -162,14 +167,14 @@ internal sealed class ElleReader(TextReader reader, string source, Action<long> 
 
     [MethodImpl(MethodImplOptions.AggressiveInlining)]
     private Item ToItem(Token token) => token is Token.String or Token.Keyword or Token.Other
-        ? ToTextItem(token)
+        ? new Item(token, ListValue.Of(Intern(_scanner.Text)))
         : new Item(token, new ListValue(_scanner.Integer));
 
-    private Item ToTextItem(Token token)
+    private string Intern(ReadOnlySpan<char> characters)
     {
-        if (!_strings.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(_scanner.Text, out var text))
-            _strings.Add(text = _scanner.Text.ToString());
-        return new Item(token, ListValue.Of(text));
+        if (!_strings.GetAlternateLookup<ReadOnlySpan<char>>().TryGetValue(characters, out var text))
+            _strings.Add(text = characters.ToString());
+        return text;
     }
 
     private Outcome? OutcomeOf(Item type) => type.Value.Bare.TrimStart(':').ToLowerInvariant() switch
@@ -212,7 +217,7 @@ internal sealed class ElleReader(TextReader reader, string source, Action<long> 
             "w" or ":w" => throw RegisterWorkload("writes a register"),
             _ => throw Error($"has a step that begins with {_value[_next - 1]}; expected append or r."),
         };
-        var (key, first) = (ToValue(_value[_next++], "key"), _steps.Values.Count);
+        var (key, first) = (ToExactValue(_value[_next++], "key"), _steps.Values.Count);
         if (isAppend)
             _steps.Values.Add(ToValue(_value[_next++], "appended value"));
         else
@@ -235,7 +240,9 @@ internal sealed class ElleReader(TextReader reader, string source, Action<long> 
             _steps.Values.Add(ToValue(item, "list element"));
     }
 
-    private ListValue ToValue(Item item, string role)
+    private ListValue ToValue(Item item, string role) => ToExactValue(item, role).AsNumberIfPossible();
+
+    private ListValue ToExactValue(Item item, string role)
     {
         if (!item.IsScalar)
             throw Error($"the {role} is {item}; expected a 64-bit integer, a string or a keyword.");

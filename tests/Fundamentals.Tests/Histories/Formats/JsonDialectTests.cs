@@ -28,6 +28,15 @@ public sealed class JsonDialectTests
     }
 
     [Theory]
+    [InlineData("""{"process":0,"type":"invoke","f":"write","value":1,"value":2}""")]
+    [InlineData("""{"process":0,"type":"invoke","f":"write","value":1,":Value":2}""")]
+    [InlineData("""{"process":0,"type":"invoke","f":"write","value":{"books":1,"books":2}}""")]
+    [InlineData("{:process 0 :type :invoke :f :write :value 1 :value 2}")]
+    [InlineData("0 :invoke :write {nil 1, nil 2}")]
+    public void Parse_RepeatedField_IsRefused(string text) =>
+        Assert.EndsWith("twice.", Assert.Throws<HistoryFormatException>(() => HistoryText.Parse(text)).Message);
+
+    [Theory]
     [InlineData("""{":process":0,":type":":invoke",":f":":read"}""")]
     [InlineData("""{"process":0,"type":"invoke","f":"read","node":"n1","final?":true}""")]
     [InlineData("""{"process":0,"type":"invoke","f":"read"} {"process":0,"type":"info","f":"read","cause":1}""")]
