@@ -95,8 +95,8 @@ public sealed class ConsistentHashRing : Partitioner
     /// <summary>Returns a ring with an added node. O(P) for P points.</summary>
     /// <param name="node">The new node's name.</param>
     /// <param name="weight">
-    /// The node's relative weight. It gets weight * <see cref="RingOptions.VirtualNodes"/> points, rounded half up, and
-    /// at least 1.
+    /// The node's relative weight. It gets weight * <see cref="RingOptions.VirtualNodes"/> points, rounded half up,
+    /// which must be at least 1.
     /// </param>
     /// <exception cref="ArgumentException">The name is blank or in use, or the weight isn't positive.</exception>
     public ConsistentHashRing Add(string node, double weight) =>

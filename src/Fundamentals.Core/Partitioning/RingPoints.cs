@@ -93,13 +93,14 @@ internal static class RingPoints
 
     private static int CountFor(string node, double weight, RingOptions options)
     {
-        var count = Math.Max(1, Math.Round(weight * options.VirtualNodes, MidpointRounding.AwayFromZero));
-        if (count <= RingOptions.MaxPointsPerNode)
+        var count = Math.Round(weight * options.VirtualNodes, MidpointRounding.AwayFromZero);
+        if (count is >= 1 and <= RingOptions.MaxPointsPerNode)
             return (int)count;
         throw new ArgumentOutOfRangeException(
             nameof(weight),
             weight,
-            $"Weight {weight} would give node '{node}' {count:G3} points, and the most is {RingOptions.MaxPointsPerNode}. Make all weights smaller: only their ratio matters.");
+            $"Weight {weight} would give node '{node}' {count:G3} points, and a node has from 1 to "
+                + $"{RingOptions.MaxPointsPerNode}. Scale all weights so that a usual node has a weight of 1.");
     }
 }
 

@@ -18,9 +18,9 @@ public sealed record Cluster(
     /// <summary>Few nodes with weights; where <c>even</c> all weigh 1.</summary>
     public static Gen<Cluster> Any(bool even = false) =>
         from names in Gen.String[Gen.Char.AlphaNumeric, 1, 6].ArrayUnique[2, 10]
-        from weights in (even ? Gen.Const(1.0) : Gen.Double[0.1, 4]).Array[names.Length]
-        from hash in AnyHash
         from points in Gen.Int[1, 30]
+        from weights in (even ? Gen.Const(1.0) : Gen.Double[Math.Max(0.11, 0.6 / points), 4]).Array[names.Length]
+        from hash in AnyHash
         from keys in Gen.OneOf(Gen.String[0, 12], Gen.String[Gen.Char.AlphaNumeric, 1, 200]).Array[1, 60]
         let nodes = names.Zip(weights).ToArray()
         select new Cluster(nodes[1..], nodes[0], new RingOptions { VirtualNodes = points, Hash = hash }, keys);

@@ -76,11 +76,19 @@ public sealed class ConsistentHashRingLawsTests
     });
 
     [Fact]
-    public void Points_AnyWeight_AreRoundedAndAtLeastOne() => Cluster.Any().Sample(cluster =>
+    public void Weighted_WeightTooSmallForOnePoint_IsRefused()
+    {
+        var error = Assert.Throws<ArgumentOutOfRangeException>(() => ConsistentHashRing.Weighted(("a", 0.001), ("b", 0.009)));
+
+        Assert.Contains("'a' 0 points", error.Message);
+    }
+
+    [Fact]
+    public void Points_AnyWeight_AreRounded() => Cluster.Any().Sample(cluster =>
     {
         foreach (var (node, weight) in cluster.Nodes)
         {
-            var expected = Math.Max(1, (int)Math.Floor((weight * cluster.Options.VirtualNodes) + 0.5));
+            var expected = (int)Math.Floor((weight * cluster.Options.VirtualNodes) + 0.5);
             Assert.Equal(expected, cluster.Ring().Points.Count(point => point.Node == node));
         }
     });

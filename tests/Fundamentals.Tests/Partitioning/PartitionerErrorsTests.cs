@@ -109,7 +109,7 @@ public sealed class PartitionerErrorsTests
     {
         var error = Assert.Throws<ArgumentOutOfRangeException>(() => ConsistentHashRing.Of("a").Add("b", 10_001));
 
-        Assert.StartsWith("Weight 10001 would give node 'b' 1E+06 points, and the most is 1000000.", error.Message, StringComparison.Ordinal);
+        Assert.StartsWith("Weight 10001 would give node 'b' 1E+06 points, and a node has from 1 to 1000000.", error.Message, StringComparison.Ordinal);
     }
 
     [Theory]

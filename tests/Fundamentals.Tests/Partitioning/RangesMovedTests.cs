@@ -9,7 +9,7 @@ public sealed class RangesMovedTests
     private static readonly Gen<(ConsistentHashRing Before, ConsistentHashRing After, Cluster Cluster)> TwoRings =
         from cluster in Cluster.Any()
         from kept in Gen.Int[1, 10]
-        from points in Gen.Int[1, 30]
+        from points in Gen.Int[5, 30]
         let nodes = cluster.Nodes.Take(kept).Append(cluster.Newcomer)
         select (cluster.Ring(), ConsistentHashRing.Weighted(nodes, cluster.Options with { VirtualNodes = points }), cluster);
 

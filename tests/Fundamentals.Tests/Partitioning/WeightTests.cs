@@ -36,7 +36,7 @@ public sealed class WeightTests
         iter: 100);
 
     [Theory]
-    [InlineData(0.001, 1)]
+    [InlineData(0.006, 1)]
     [InlineData(1, 100)]
     [InlineData(0.125, 13)]
     [InlineData(2.5, 250)]
