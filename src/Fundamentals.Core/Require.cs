@@ -3,6 +3,8 @@ namespace Fundamentals;
 /// <summary>Validates option values as they are set.</summary>
 internal static class Require
 {
+    private const int DaysPerCentury = 36_525;
+
     /// <summary>Validates a condition that involves several options.</summary>
     public static void That(bool condition, string problem, object options)
     {
@@ -26,6 +28,11 @@ internal static class Require
         if (value != Timeout.InfiniteTimeSpan)
             ArgumentOutOfRangeException.ThrowIfLessThan(value, TimeSpan.Zero, name);
     }
+
+    /// <summary>Validates a time that is added to a date, and so can't mean "forever".</summary>
+    public static TimeSpan WithinACentury(TimeSpan value, string name) => Math.Abs(value.TotalDays) <= DaysPerCentury
+        ? value
+        : throw new ArgumentOutOfRangeException(name, value, $"{name} must be at most 100 years.");
 
     public static int AtLeastOne(int value, string name) => value >= 1 ? value : throw new ArgumentOutOfRangeException(name, value, $"{name} must be at least 1.");
 

@@ -23,6 +23,20 @@ public sealed class SimulationInCellsTests(SessionWithTheCourse course) : IClass
         Assert.Equal("2", await ValueAsync("sim.Run(); answers.Single()"));
     }
 
+    [Theory]
+    [InlineData("""Worker.Start("SELECT 1").Transaction(async () => await Task.Delay(1));""")]
+    [InlineData("""Worker.Start("SELECT 1").Transaction(() => Task.Delay(1));""")]
+    [InlineData("""Worker.KilledAtEveryStep("SELECT 1", async _ => await Task.Delay(1), _ => { });""")]
+    [InlineData("""Worker.KilledAtEveryStep("SELECT 1", _ => { }, async _ => await Task.Delay(1));""")]
+    [InlineData("""Worker.KilledAtEveryStep("SELECT 1", async _ => await Task.Delay(1), _ => Task.Delay(1));""")]
+    public async Task Worker_AsyncLambda_DoesNotCompile(string code)
+    {
+        var error = await FailureAsync(code);
+
+        Assert.Contains("CS0619", error.Message);
+        Assert.Contains("can't be async", error.Message);
+    }
+
     [Fact]
     public async Task Run_BetweenAwaitsOfACell_Works()
     {

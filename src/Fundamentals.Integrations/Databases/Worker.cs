@@ -1,4 +1,6 @@
+using System.ComponentModel;
 using System.Globalization;
+using System.Runtime.CompilerServices;
 using Fundamentals.Simulator;
 using Microsoft.Data.Sqlite;
 
@@ -16,6 +18,10 @@ namespace Fundamentals.Integrations;
 public sealed class Worker : IDisposable
 {
     private const string Never = "never";
+    private const string AsyncTransaction =
+        "A transaction can't be async, because it would commit at its first await. Await before or after it.";
+    private const string AsyncWork =
+        "The work can't be async, because the steps after its first await would never be killed. Remove async.";
 
     private static int Made;
 
@@ -67,8 +73,8 @@ public sealed class Worker : IDisposable
     public static IEnumerable<Worker> KilledAtEveryStep(string tables, Action<Worker> work, Action<Worker> afterwards)
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(tables);
-        ArgumentNullException.ThrowIfNull(work);
-        ArgumentNullException.ThrowIfNull(afterwards);
+        AsyncVoid.Refuse(work, AsyncWork);
+        AsyncVoid.Refuse(afterwards, AsyncWork);
         return Try();
 
         IEnumerable<Worker> Try()
@@ -85,6 +91,18 @@ public sealed class Worker : IDisposable
             }
         }
     }
+
+    /// <summary>Makes async work a compile error.</summary>
+    [Obsolete(AsyncWork, error: true), EditorBrowsable(EditorBrowsableState.Never), OverloadResolutionPriority(1)]
+    public static IEnumerable<Worker> KilledAtEveryStep<TTask>(
+        string tables, Func<Worker, TTask> work, Action<Worker> afterwards)
+        where TTask : Task => throw new NotSupportedException(AsyncWork);
+
+    /// <summary>Makes async work a compile error.</summary>
+    [Obsolete(AsyncWork, error: true), EditorBrowsable(EditorBrowsableState.Never)]
+    public static IEnumerable<Worker> KilledAtEveryStep<TTask>(
+        string tables, Action<Worker> work, Func<Worker, TTask> afterwards)
+        where TTask : Task => throw new NotSupportedException(AsyncWork);
 
     /// <summary>Executes an INSERT, UPDATE or DELETE. The worker may be killed just before it.</summary>
     /// <param name="statement">The statement. Its values are handed over as parameters.</param>
@@ -118,7 +136,7 @@ public sealed class Worker : IDisposable
     /// <exception cref="SqliteException">The database refuses it, as it does a transaction within a transaction.</exception>
     public void Transaction(Action steps)
     {
-        ArgumentNullException.ThrowIfNull(steps);
+        AsyncVoid.Refuse(steps, AsyncTransaction);
         BeginStatement("BEGIN");
         _connection.Run("BEGIN IMMEDIATE");
         try
@@ -134,6 +152,12 @@ public sealed class Worker : IDisposable
             throw;
         }
     }
+
+    /// <summary>Makes an async transaction a compile error.</summary>
+    /// <remarks>It's generic because a <c>Func&lt;Task&gt;</c> would also match steps that end by throwing.</remarks>
+    [Obsolete(AsyncTransaction, error: true), EditorBrowsable(EditorBrowsableState.Never)]
+    public void Transaction<TTask>(Func<TTask> steps)
+        where TTask : Task => throw new NotSupportedException(AsyncTransaction);
 
     /// <summary>Sends something to another system. No rollback takes it back.</summary>
     /// <param name="what">What.</param>

@@ -82,7 +82,7 @@ public sealed class FaultSearch
         IReadOnlyCollection<FaultKind>? without = null, CancellationToken cancellationToken = default,
         [CallerArgumentExpression(nameof(scenario))] string scenarioCode = "Scenario")
     {
-        ArgumentNullException.ThrowIfNull(scenario);
+        AsyncVoid.Refuse(scenario, AsyncVoid.ScenarioAdvice);
         var runs = new SearchRuns(ReturningNull(scenario), without ?? [], new SearchStatus(), cancellationToken);
         return RunQuietly(runs, () =>
             new FaultSearch(runs, scenarioCode, returnsFailure: false).Search(faults, seeds, nameof(scenario)));
@@ -109,7 +109,7 @@ public sealed class FaultSearch
     /// </returns>
     public Simulation Replay(Action<Simulation> scenario)
     {
-        ArgumentNullException.ThrowIfNull(scenario);
+        AsyncVoid.Refuse(scenario, AsyncVoid.ScenarioAdvice);
         var sim = SearchRuns.Create(_shown.Seed, Schedule);
         sim.RecordState();
         scenario(sim);

@@ -16,6 +16,7 @@ public sealed partial class Simulation : TimeProvider
     private readonly Dictionary<string, RandomStream> _streams = new(StringComparer.Ordinal);
     private readonly List<Client> _clients = [];
     private readonly ControlLimit? _controlLimit;
+    private readonly long _lastTick;
     private long _now;
 
     /// <summary>Creates an empty simulation at time zero.</summary>
@@ -26,6 +27,7 @@ public sealed partial class Simulation : TimeProvider
         Seed = seed;
         Options = options ?? new SimulationOptions();
         ArgumentOutOfRangeException.ThrowIfLessThan(Options.EventBudget, 1, nameof(options));
+        _lastTick = (DateTimeOffset.MaxValue - Options.Start).Ticks;
         Trace = new Trace(Options.Trace);
         Network = new Network(this);
         Effects = new SimulatedFaults(this);
@@ -234,6 +236,7 @@ public sealed partial class Simulation : TimeProvider
     public void RunUntil(TimeSpan time)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(time, Now);
+        RequireEnd(time, nameof(time));
         AdvanceTo(time);
         Recovery?.Run();
     }
@@ -242,7 +245,12 @@ public sealed partial class Simulation : TimeProvider
     /// <param name="duration">How long to run. Must not be negative.</param>
     /// <exception cref="LeftSimulationException">A client resumed on another thread, or blocked this one.</exception>
     /// <exception cref="SimulationException">A client or node threw, or the run exceeded its event budget.</exception>
-    public void RunFor(TimeSpan duration) => RunUntil(Now + duration);
+    public void RunFor(TimeSpan duration)
+    {
+        var end = Forever.Add(Now, duration);
+        RequireEnd(end, nameof(duration));
+        RunUntil(end);
+    }
 
     /// <summary>Runs while a condition is true.</summary>
     /// <param name="condition">The condition, which is checked before each event.</param>
@@ -303,12 +311,15 @@ public sealed partial class Simulation : TimeProvider
     /// <summary>Returns the seed and the current time as text.</summary>
     public override string ToString() => $"Simulation(seed: {Seed}) at {Now}";
 
-    internal void Schedule(TimeSpan after, ScheduledEvent what) => ScheduleAt(checked(_now + after.Ticks), what);
+    internal void Schedule(TimeSpan after, ScheduledEvent what) => ScheduleAt(Forever.Add(_now, after.Ticks), what);
 
     internal void ScheduleAt(long due, ScheduledEvent what)
     {
         ArgumentOutOfRangeException.ThrowIfLessThan(due, _now); // or time would run backwards
-        _events.Schedule(due, what);
+
+        // A time that no date can hold, such as TimeSpan.MaxValue, means never.
+        if (due <= _lastTick)
+            _events.Schedule(due, what);
     }
 
     internal void AdvanceTo(TimeSpan time)
@@ -332,11 +343,15 @@ public sealed partial class Simulation : TimeProvider
             MoveClock(until.Ticks);
     }
 
+    private void RequireEnd(TimeSpan end, string name)
+    {
+        if (end.Ticks > _lastTick)
+            throw new ArgumentOutOfRangeException(name, "A run can't last forever. Use Run or RunUntilIdle instead.");
+    }
+
     private void AddService(string name, Action<Service> startup, bool isDurable)
     {
-        ArgumentNullException.ThrowIfNull(startup);
-        if (startup.Method.IsDefined(typeof(AsyncStateMachineAttribute), inherit: false))
-            throw new ArgumentException($"Remove async from {name}'s startup, and await in OnStart.", nameof(startup));
+        AsyncVoid.Refuse(startup, $"Remove async from {name}'s startup, and await in OnStart.");
         var host = new ServiceHost(this, startup, isDurable);
         AddNode(name, () => host);
         Guard.OnServiceAdded();

@@ -15,6 +15,20 @@ public sealed class WorkerTests
     }
 
     [Fact]
+    public void Transaction_AsyncVoidThatTheCompilerCannotSee_IsRefusedBeforeItBegins()
+    {
+        using var worker = Worker.Start(Account);
+        Action pay = async () =>
+        {
+            worker.Execute($"UPDATE account SET balance = 0");
+            await Task.CompletedTask;
+        };
+
+        Assert.Throws<ArgumentException>("steps", () => worker.Transaction(pay));
+        Assert.Equal(100, Balance(worker));
+    }
+
+    [Fact]
     public void Transaction_KilledInside_LeavesNothing()
     {
         static void PayTwice(Worker worker) => worker.Transaction(() =>

@@ -173,4 +173,30 @@ public sealed class FaultScheduleTests
             node.SetTimer(3.Milliseconds, "tick");
         }
     }
+
+    [Fact]
+    public void Generate_TimesOfMonthsAndYears_UsesTheirWholeRange()
+    {
+        var year = TimeSpan.FromDays(365);
+        var options = new NemesisOptions
+        {
+            Kinds = [FaultKind.Skew],
+            MaxSkew = year,
+            MeanInterval = TimeSpan.FromDays(14),
+            Duration = year,
+        };
+
+        var faults = Nemesis.Generate(1, ["a", "b"], options).Faults;
+
+        Assert.InRange(faults.Count, 15, 40);
+        Assert.InRange(faults.Max(skew => skew.Fault.Offset.Duration()), year / 2, year);
+    }
+
+    [Fact]
+    public void Generate_EndlessTime_NamesTheOption()
+    {
+        var options = new NemesisOptions { MaxFaultDuration = TimeSpan.MaxValue };
+
+        Assert.Throws<ArgumentOutOfRangeException>("MaxFaultDuration", () => Nemesis.Generate(1, ["a", "b"], options));
+    }
 }

@@ -8,6 +8,10 @@ public sealed class FaultSearchTests
     private static readonly NemesisOptions Crashes = new() { Kinds = [FaultKind.Crash], LoseMemory = 1 };
 
     [Fact]
+    public void Run_AsyncScenario_IsRefused() => Assert.Throws<ArgumentException>(
+        "scenario", () => FaultSearch.Run(async sim => await Task.CompletedTask));
+
+    [Fact]
     public void Run_APrimaryAndBackupThatForget_FindsOneCrashWhoseScheduleReplaysTheFailure()
     {
         var search = FaultSearch.Run(CountTwice, Crashes);

@@ -24,7 +24,7 @@ internal sealed class Job(Simulation simulation, ServiceHost host) : IAlarm
         if (Period is { } period)
         {
             var wait = host.Node.Incarnation == 0 ? simulation.Effects.PlanStart(host.Node.Name, period) : period;
-            _due = simulation.Now + wait;
+            _due = Forever.Add(simulation.Now, wait);
             host.SetAlarm(wait, this);
         }
         else
