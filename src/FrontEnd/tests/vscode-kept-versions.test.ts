@@ -4,8 +4,8 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { unzipSync } from "fflate";
-import { readAnswers } from "../vscode/extension/answers";
-import { keptVersionsOf, pathToKeep } from "../vscode/extension/kept-versions";
+import { readAnswers, saveAnswer } from "../vscode/extension/answers";
+import { keptVersionsOf, pathToKeep, replaceFile } from "../vscode/extension/kept-versions";
 import { readSample, releasesWith, SAMPLES } from "./work-storage";
 
 test("each kept version gets its own name, and stays listed when an older one is deleted", (context) => {
@@ -22,6 +22,22 @@ test("each kept version gets its own name, and stays listed when an older one is
   rmSync(join(folder, "02-cap-mine.ipynb"));
   assert.deepEqual(keptVersionsOf(chapter), ["02-cap-mine-2.ipynb"]);
   assert.deepEqual(keptVersionsOf(join(folder, "deleted", "1-unique-ids.ipynb")), []);
+});
+
+test("a second replacement that chose the same name fails, and leaves the kept version and its answers", (context) => {
+  const folder = mkdtempSync(join(tmpdir(), "kept-"));
+  context.after(() => rmSync(folder, { recursive: true }));
+  const [chapter, original] = [join(folder, "02-cap.ipynb"), join(folder, "original.ipynb")];
+  writeFileSync(chapter, "mine");
+  writeFileSync(original, "new");
+  saveAnswer(chapter, "run", { guess: "2" });
+  const kept = pathToKeep(chapter);
+  replaceFile(chapter, original, kept);
+
+  assert.throws(() => replaceFile(chapter, original, kept), { code: "EEXIST" });
+
+  assert.deepEqual([readFileSync(kept, "utf8"), readAnswers(kept)], ["mine", { run: { guess: "2" } }]);
+  assert.deepEqual([readFileSync(chapter, "utf8"), readAnswers(chapter)], ["new", {}]);
 });
 
 for (const commit of releasesWith("editor")) {

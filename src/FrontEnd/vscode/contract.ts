@@ -123,6 +123,16 @@ export interface OpenExplanation {
   explained: string[];
 }
 
+/** The extension to the same renderer: the IDs of all the outputs that belong to closed explanations. */
+export interface HideOutputs {
+  hidden: string[];
+}
+
+/** That renderer to the extension: it's in a new frame, which knows nothing about the notebook yet. */
+export interface FrameStarted {
+  type: "started";
+}
+
 /** The extension to the same renderer: a check has run, and these consecutive outputs are its result. */
 export interface ShowVerdict {
   outputIds: string[];
@@ -141,8 +151,8 @@ export interface ShowStale {
   stale: StaleResult[];
 }
 
-/** That renderer to the extension. It asks for those results when it starts, and the reader can ask to update one. */
-export type StaleRequest = { type: "listStale" } | { type: "update"; cell: string };
+/** That renderer to the extension. It gets those results when it starts, and the reader can ask to update one. */
+export type StaleRequest = FrameStarted | { type: "update"; cell: string };
 
 /** The buttons and folds of one Markdown cell. */
 export interface Menu {

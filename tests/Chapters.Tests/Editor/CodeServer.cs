@@ -32,6 +32,9 @@ internal sealed class CodeServer : IAsyncDisposable
 
     public string Workspace => _folder["Zoë O'Brien & co"];
 
+    /// <summary>Gets the folder of our extension, once it's installed.</summary>
+    public string Extension => Directory.GetDirectories(_folder["extensions"], "fundamentals.course-*").Single();
+
     /// <summary>Gets the Marketplace, if the editor is to have one.</summary>
     public EmptyGallery? Gallery { get; init; }
 
@@ -53,7 +56,7 @@ internal sealed class CodeServer : IAsyncDisposable
 
     private (string, string)[] Variables =>
     [
-        ("PATH", $"{Path.GetDirectoryName(_program)}:{Environment.GetEnvironmentVariable("PATH")}"),
+        ("PATH", $"{_folder["path"]}:{Path.GetDirectoryName(_program)}:{Environment.GetEnvironmentVariable("PATH")}"),
         ("XDG_CONFIG_HOME", _folder["config"]),
         ("XDG_DATA_HOME", _folder["share"]),
         ("EXTENSIONS_GALLERY", Gallery?.Setting ?? "{}"),
@@ -72,6 +75,14 @@ internal sealed class CodeServer : IAsyncDisposable
 
     /// <summary>Adds Jupyter's renderers, keymap and a kernel. Call it before installing.</summary>
     public void AddJupyterStandIn() => JupyterStandIn.AddTo(_folder);
+
+    /// <summary>Puts a shell script first on the editor's PATH.</summary>
+    public void AddProgram(string name, string script) => _folder.WriteScript($"path/{name}", $"#!/bin/sh\n{script}");
+
+    /// <summary>Gives commands a key each. Call it before opening.</summary>
+    public void BindKeys(params (string Key, string Command)[] bindings) => _folder.Write(
+        "data/User/keybindings.json",
+        JsonSerializer.Serialize(bindings.Select(binding => new { key = binding.Key, command = binding.Command })));
 
     /// <summary>Writes a <c>code</c> command that installs into this profile, and prints what else it's asked to do.</summary>
     public string WriteCodeCommand()

@@ -14,6 +14,10 @@ export interface Node extends CellNode {
   code: string;
 }
 
+export interface OpenedCell extends Source {
+  hasRun: boolean;
+}
+
 /** What VS Code keeps for a saved notebook. It's only a cache, so another version is ignored. */
 export interface Remembered {
   version: 1;
@@ -30,7 +34,7 @@ export class Dependencies {
   /** The signature that each output was computed with, by its cell's key. */
   readonly #outputs: Map<string, string>;
   /** The cells as they were when the notebook opened. */
-  readonly #opened: (Source & { hasRun: boolean })[];
+  readonly #opened: OpenedCell[];
   /** Undefined until the published cells and the opened ones have been analyzed. */
   #baseline: Baseline | undefined;
 
@@ -38,12 +42,13 @@ export class Dependencies {
     private readonly notebook: vscode.NotebookDocument,
     private readonly published: PublishedCell[],
     remembered?: Remembered,
+    opened?: OpenedCell[],
   ) {
     const usable = remembered?.version === 1 ? remembered : undefined;
     this.#code = new AnalyzedCode(usable?.symbols);
     this.#mutations = new Map(usable?.mutations);
     this.#outputs = new Map(usable?.shown);
-    this.#opened = this.#cells.map(({ cell, key, code }) => ({ key, code, hasRun: hasRun(cell) }));
+    this.#opened = opened ?? this.#cells.map(({ cell, key, code }) => ({ key, code, hasRun: hasRun(cell) }));
     if (this.#code.covers(this.#initialCells)) this.#baseline = this.#createBaseline();
   }
 
@@ -88,13 +93,16 @@ export class Dependencies {
   }
 
   remember(): Remembered {
-    const signatures = new Set(this.graph?.map(({ signature }) => signature));
+    const { graph } = this;
+    const signatures = new Set(graph?.map(({ signature }) => signature));
+    // A save can come before the last edit's analysis. A result whose runs were forgotten would look out of date.
+    const isNeeded = (signature: string): boolean => !graph || signatures.has(signature);
     // The next baseline starts from the edited file, so it couldn't tell that an output is older than an edit.
     const outputs = new Map([...this.#baseline?.outputs ?? [], ...this.#outputs]);
     return {
       version: 1,
       symbols: this.#code.save([...this.published, ...this.#cells]),
-      mutations: [...this.#mutations].filter(([signature]) => signatures.has(signature)),
+      mutations: [...this.#mutations].filter(([signature]) => isNeeded(signature)),
       shown: [...outputs],
     };
   }

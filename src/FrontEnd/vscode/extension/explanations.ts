@@ -1,8 +1,9 @@
 // Keeps the cells that give a game away closed until the reader wins it or asks. LearnerNotebook.cs marks them.
 import * as vscode from "vscode";
-import type { ExplanationState } from "../contract";
+import type { ExplanationState, HideOutputs } from "../contract";
 import type { CellAnswer } from "./answers";
-import { isCode, markersOf, rangeOf } from "./cells";
+import { codeCells, idOf, isCode, markersOf, rangeOf } from "./cells";
+import { isError } from "./outputs";
 
 type Answers = Record<string, CellAnswer>;
 
@@ -28,18 +29,25 @@ export function isClosed(cell: vscode.NotebookCell, answers: Answers): boolean {
   return game !== undefined && answers[explanationKey(game)] === undefined;
 }
 
-/** VS Code can't hide a code cell, so this collapses or expands its code and its outputs. */
+/** VS Code can't hide a code cell, so an explanation's code starts folded. This unfolds that of the open ones. */
 export async function showExplainingCode(notebook: vscode.NotebookDocument, answers: Answers): Promise<void> {
-  const cells = notebook.getCells().filter((cell) => isCode(cell) && markersOf(cell).explains !== undefined);
-  const closed = cells.filter((cell) => isClosed(cell, answers));
-  const open = cells.filter((cell) => !closed.includes(cell));
-  const apply = async (command: string, targets: vscode.NotebookCell[]): Promise<void> => {
-    if (targets.length === 0) return;
-    await vscode.commands.executeCommand(command, { ranges: targets.map(rangeOf), document: notebook.uri });
-  };
-  await apply("notebook.cell.collapseCellOutput", closed.filter(({ outputs }) => outputs.length > 0));
-  await apply("notebook.cell.expandCellOutput", open);
-  await apply("notebook.cell.expandCellInput", open.filter((cell) => !staysFolded(cell)));
+  const open = codeCells(notebook).filter((cell) => markersOf(cell).explains !== undefined && !isClosed(cell, answers));
+  const ranges = open.filter((cell) => !staysFolded(cell)).map(rangeOf);
+  if (ranges.length === 0) return;
+  await vscode.commands.executeCommand("notebook.cell.expandCellInput", { ranges, document: notebook.uri });
+}
+
+/**
+ * Has the notebook's frames hide the outputs of its closed explanations. VS Code's commands can't, because those that
+ * collapse and expand an output act on the selected cell, whichever one they're given.
+ */
+export function hideClosedOutputs(notebook: vscode.NotebookDocument, answers: Answers): void {
+  const outputs = codeCells(notebook).filter((cell) => isClosed(cell, answers)).flatMap((cell) => cell.outputs);
+  // The error of a cell that another one needs refers the reader to it.
+  const message: HideOutputs = { hidden: outputs.filter((output) => !isError(output)).map(idOf) };
+  const channel = vscode.notebooks.createRendererMessaging("fundamentals.text");
+  const editors = vscode.window.visibleNotebookEditors.filter((editor) => editor.notebook === notebook);
+  for (const editor of editors) void channel.postMessage(message, editor);
 }
 
 const staysFolded = (cell: vscode.NotebookCell): boolean =>

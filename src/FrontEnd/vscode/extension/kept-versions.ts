@@ -1,8 +1,11 @@
 // The reader's earlier versions of a chapter. They stay beside it, where their links and setup.csx still work.
-import { existsSync, readdirSync } from "node:fs";
+import { constants, copyFileSync, existsSync, mkdirSync, readdirSync } from "node:fs";
 import { basename, dirname } from "node:path";
+import { moveAnswers } from "./answers";
 
 const KEPT_NAME = /^(.*)-mine(?:-\d+)?\.ipynb$/;
+
+export const isKeptVersion = (notebook: string): boolean => KEPT_NAME.test(basename(notebook));
 
 /** Lists the file names of a notebook's earlier versions, given its full path. */
 export function keptVersionsOf(notebook: string): string[] {
@@ -22,4 +25,13 @@ export function pathToKeep(notebook: string): string {
     path = `${stem}-mine-${number}.ipynb`;
   }
   return path;
+}
+
+/** Keeps a notebook and its answers as `backup`, and gives it those of `source`. It never overwrites a backup. */
+export function replaceFile(notebook: string, source: string, backup: string): void {
+  mkdirSync(dirname(backup), { recursive: true });
+  copyFileSync(notebook, backup, constants.COPYFILE_EXCL);
+  moveAnswers(notebook, backup);
+  copyFileSync(source, notebook);
+  moveAnswers(source, notebook);
 }

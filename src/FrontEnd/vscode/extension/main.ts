@@ -19,7 +19,7 @@ import { Sessions } from "./sessions";
 import { markStaleOutputs } from "./staleness";
 import { addStepping } from "./stepping";
 import { addToolToPath } from "./terminal";
-import { answerTextCells, followRenames, openExplanations } from "./text-cells";
+import { answerTextCells, followRenames, hideExplainingOutputs, openExplanations } from "./text-cells";
 import { checkVersion } from "./workspace";
 
 export function activate(context: vscode.ExtensionContext): void {
@@ -33,6 +33,7 @@ export function activate(context: vscode.ExtensionContext): void {
     controller,
     answerTextCells(context),
     openExplanations(context),
+    hideExplainingOutputs(),
     addKeyboardAccess(),
     followRenames(),
     addRestoring(context, sessions),

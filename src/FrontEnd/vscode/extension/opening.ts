@@ -173,7 +173,8 @@ async function foldScaffolding(notebook: vscode.NotebookDocument): Promise<void>
   await Promise.all([
     applyTo(scaffolding, "notebook.cell.collapseCellInput"),
     applyTo(cells.filter((cell) => !scaffolding.includes(cell)), "notebook.cell.expandCellInput"),
-    applyTo(cells.filter((cell) => markersOf(cell).explains === undefined), "notebook.cell.expandCellOutput"),
+    // This one can't be told a notebook.
+    vscode.window.activeNotebookEditor?.notebook === notebook && executeCommand("notebook.cell.expandAllCellOutputs"),
   ]);
 }
 

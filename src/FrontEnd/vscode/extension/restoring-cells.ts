@@ -2,25 +2,35 @@
 import * as vscode from "vscode";
 import { CellVersions } from "./cell-versions";
 import { isCode, keyOf, textOf } from "./cells";
-import { isEarlierVersion } from "./earlier-version";
+import { findEdition } from "./editions";
 import { cellsIn, type FileCell, missingAround, sourceOf } from "./notebook-files";
-import { originalOf } from "./workspace";
+import { isError } from "./outputs";
 
 const tell = vscode.window.showInformationMessage;
 
-/** @param file The full path of the notebook's original. */
-export async function restoreCell(
-  cell: vscode.NotebookCell, file: string, context: vscode.ExtensionContext,
-): Promise<void> {
+export async function restoreCell(cell: vscode.NotebookCell, context: vscode.ExtensionContext): Promise<void> {
+  const versions = new CellVersions(context.workspaceState, cell.notebook.uri.toString());
+  const file = findEdition(cell.notebook, context);
+  if (!file) return void explainMissingEdition(cell, versions);
   const originals = cellsIn(file);
   const original = originals.find(({ id }) => id === keyOf(cell));
   if (!original) return void tell("This cell isn't in the course's chapter, so it has no original.");
-  // In a chapter from an earlier version, the other cells may never have been there.
-  const isCurrent = !isEarlierVersion(cell.notebook, originalOf(context, cell.notebook)!);
   const isConverted = isCode(cell) !== (original.cell_type === "code");
   if (isConverted) return restoreKind(cell, original);
-  if (isCurrent && await restoreNeighbors(cell, originals)) return;
-  await restoreText(cell, sourceOf(original), context.workspaceState);
+  if (await restoreNeighbors(cell, originals)) return;
+  await restoreText(cell, sourceOf(original), versions);
+}
+
+/** The cell may have been restored before the upgrade, so the reader's versions are still on offer. */
+async function explainMissingEdition(cell: vscode.NotebookCell, versions: CellVersions): Promise<void> {
+  const message = "This cell's original isn't available, because the notebook is from an earlier version of the "
+    + "course. Nothing has changed. To take back your edits, press Ctrl+Z in the cell.";
+  const earlier = versions.of(keyOf(cell));
+  if (!await tell(message, ...earlier.length > 0 ? ["Show My Versions"] : [])) return;
+  const chosen = await chooseVersion(earlier, textOf(cell));
+  if (chosen === undefined) return;
+  await versions.keep(keyOf(cell), textOf(cell));
+  await setText(cell, chosen);
 }
 
 async function restoreKind(cell: vscode.NotebookCell, original: FileCell): Promise<void> {
@@ -45,9 +55,11 @@ async function restoreNeighbors({ notebook, index }: vscode.NotebookCell, origin
 
 /** Keeps the edits to deleted course cells, which Restore This Cell then offers. */
 export async function keepDeletedEdits(
-  { notebook, contentChanges }: vscode.NotebookDocumentChangeEvent, file: string, state: vscode.Memento,
+  { notebook, contentChanges }: vscode.NotebookDocumentChangeEvent, context: vscode.ExtensionContext,
 ): Promise<void> {
-  const versions = new CellVersions(state, notebook.uri.toString());
+  const file = findEdition(notebook, context);
+  if (!file) return;
+  const versions = new CellVersions(context.workspaceState, notebook.uri.toString());
   const originals = cellsIn(file);
   for (const cell of contentChanges.flatMap(({ removedCells }) => removedCells)) {
     // `keyOf` knows only the cells that are still in the notebook.
@@ -58,8 +70,7 @@ export async function keepDeletedEdits(
 }
 
 /** The reader's text is remembered, so restoring the cell again offers it, also in a later window. */
-async function restoreText(cell: vscode.NotebookCell, original: string, state: vscode.Memento): Promise<void> {
-  const versions = new CellVersions(state, cell.notebook.uri.toString());
+async function restoreText(cell: vscode.NotebookCell, original: string, versions: CellVersions): Promise<void> {
   const replaceText = async (text: string): Promise<void> => {
     if (textOf(cell) !== original) await versions.keep(keyOf(cell), textOf(cell));
     await setText(cell, text);
@@ -67,16 +78,24 @@ async function restoreText(cell: vscode.NotebookCell, original: string, state: v
   const isEdited = textOf(cell) !== original;
   if (isEdited) {
     await replaceText(original);
-    // The errors of the reader's version would stay, under code that doesn't have them.
-    const hasFailed = cell.outputs.some(({ metadata }) => metadata?.outputType === "error");
-    if (hasFailed) await vscode.commands.executeCommand("notebook.cell.clearOutputs");
+    await clearErrors(cell);
   }
   const earlier = versions.of(keyOf(cell));
   if (earlier.length === 0) return void tell("This cell is unchanged.");
   const message = isEdited ? "Restored the cell." : "This cell is already restored, and your version is kept.";
-  if (!await tell(message, "Undo")) return;
-  const chosen = isEdited || earlier.length === 1 ? earlier[0] : await chooseVersion(earlier, original);
-  if (chosen !== undefined) await replaceText(chosen);
+  void tell(message, "Undo").then(async (undo) => {
+    if (!undo) return;
+    const chosen = isEdited || earlier.length === 1 ? earlier[0] : await chooseVersion(earlier, original);
+    if (chosen !== undefined) await replaceText(chosen);
+  });
+}
+
+/** The errors of the reader's version would stay, under code that doesn't have them. */
+async function clearErrors(cell: vscode.NotebookCell): Promise<void> {
+  const editor = vscode.window.activeNotebookEditor;
+  // The command can't be told a cell.
+  const isSelected = editor?.notebook === cell.notebook && editor.selection.start === cell.index;
+  if (isSelected && cell.outputs.some(isError)) await vscode.commands.executeCommand("notebook.cell.clearOutputs");
 }
 
 async function chooseVersion(versions: string[], original: string): Promise<string | undefined> {

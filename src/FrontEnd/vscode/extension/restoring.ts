@@ -1,12 +1,14 @@
 // Brings back the original of a cell or a chapter, without losing the reader's version.
 import { copyFileSync, existsSync, mkdirSync } from "node:fs";
 import { basename, dirname } from "node:path";
+import { setTimeout } from "node:timers/promises";
 import * as vscode from "vscode";
-import { moveAnswers } from "./answers";
 import { Backups, replacedPathOf } from "./backups";
-import { pathToKeep } from "./kept-versions";
+import { keepEdition } from "./editions";
+import { isKeptVersion, pathToKeep } from "./kept-versions";
 import { hasWork } from "./notebook-files";
 import { openAt } from "./opening";
+import { replaceNotebook, save, unlessBusy } from "./replacing";
 import { keepDeletedEdits, restoreCell } from "./restoring-cells";
 import type { Sessions } from "./sessions";
 import { courseOf, fileOf, findWorkspace, originalOf } from "./workspace";
@@ -15,10 +17,8 @@ const { executeCommand, registerCommand } = vscode.commands;
 const tell = vscode.window.showInformationMessage;
 const active = (): vscode.NotebookDocument | undefined => vscode.window.activeNotebookEditor?.notebook;
 
-const replaced = new vscode.EventEmitter<void>();
-
-/** Fires when a notebook has been replaced, which may have left an earlier version beside it. */
-export const onDidReplace = replaced.event;
+/** The usual limit for the time between the clicks of a double click. */
+const DOUBLE_CLICK_MS = 500;
 
 interface Chapter {
   uri: vscode.Uri;
@@ -38,12 +38,9 @@ export function addRestoring(context: vscode.ExtensionContext, sessions: Session
   const offer = (): unknown =>
     executeCommand("setContext", "fundamentals.hasOriginal", chapterOf(active()) !== undefined);
 
-  // The second click of a double click comes while the chapter is closed, and would hit the tab behind it.
-  let isReplacing = false;
   const replace = async (action: typeof startOver, chapter: Chapter | undefined): Promise<void> => {
-    if (!chapter || isReplacing) return;
-    isReplacing = true;
-    const message = await action(chapter, sessions).finally(() => { isReplacing = false; });
+    const message = chapter && await unlessBusy(() => action(chapter, sessions));
+    if (!message) return;
     const canUndo = action === startOver && chapter.backups.newest !== undefined;
     if (await tell(message, ...canUndo ? ["Undo"] : [])) await replace(undoStartingOver, chapter);
   };
@@ -53,14 +50,16 @@ export function addRestoring(context: vscode.ExtensionContext, sessions: Session
     vscode.window.onDidChangeActiveNotebookEditor(offer),
     vscode.workspace.onDidChangeNotebookDocument((change) => {
       const hasDeleted = change.contentChanges.some(({ removedCells }) => removedCells.length > 0);
-      const chapter = hasDeleted ? chapterOf(change.notebook) : undefined;
-      return chapter && keepDeletedEdits(change, chapter.original, context.workspaceState);
+      return hasDeleted && chapterOf(change.notebook) && keepDeletedEdits(change, context);
     }),
-    registerCommand("fundamentals.restoreCell", (clicked?: vscode.NotebookCell) => {
+    vscode.workspace.onDidSaveNotebookDocument((notebook) => chapterOf(notebook) && keepEdition(notebook, context)),
+    registerCommand("fundamentals.restoreCell", (clicked?: vscode.NotebookCell) => unlessBusy(async () => {
       const cell = clicked ?? active()?.cellAt(vscode.window.activeNotebookEditor!.selection.start);
-      const chapter = chapterOf(cell?.notebook);
-      return cell && chapter && restoreCell(cell, chapter.original, context);
-    }),
+      if (!cell || !chapterOf(cell.notebook)) return;
+      await restoreCell(cell, context);
+      // A repair can be over before the second click, which would then replace the reader's code.
+      if (clicked) await setTimeout(DOUBLE_CLICK_MS);
+    })),
     registerCommand("fundamentals.startOver", () => replace(startOver, chapterOf(active()))),
     registerCommand("fundamentals.undoStartOver", () => replace(undoStartingOver, chapterOf(active()))),
   );
@@ -68,6 +67,7 @@ export function addRestoring(context: vscode.ExtensionContext, sessions: Session
 
 /** Returns what to tell the reader. */
 async function startOver({ uri, original, backups }: Chapter, sessions: Sessions): Promise<string> {
+  if (isKeptVersion(uri.fsPath)) return `This is your kept version, so it's unchanged. Open ${basename(original)}.`;
   await save(uri);
   if (!hasWork(uri.fsPath, original)) return "The chapter is already as new.";
   await replaceNotebook(uri, original, await backups.add(uri.fsPath), sessions);
@@ -102,35 +102,4 @@ export async function replaceIfMissing(path: string, context: vscode.ExtensionCo
   // The reader may have taken it out of the trash meanwhile.
   if (!existsSync(file)) copyFileSync(context.asAbsolutePath(`originals/${path}`), file);
   return true;
-}
-
-async function save(uri: vscode.Uri): Promise<void> {
-  const notebook = await vscode.workspace.openNotebookDocument(uri);
-  if (!notebook.isDirty || await notebook.save()) return;
-  throw new Error(`${basename(uri.fsPath)} couldn't be saved, so it's unchanged.`);
-}
-
-/** Gives a notebook the contents and answers of another file, and closes it. Its own go to `backup`. */
-export async function replaceNotebook(
-  uri: vscode.Uri, source: string, backup: string, sessions: Sessions,
-): Promise<void> {
-  const editor = await vscode.window.showNotebookDocument(await vscode.workspace.openNotebookDocument(uri));
-  const { notebook } = editor;
-  const path = uri.fsPath;
-  sessions.find(notebook)?.stop();
-  await save(uri);
-  // VS Code would apply the old scroll position to the new cells, and edit whichever one has the edited cell's index.
-  editor.revealRange(new vscode.NotebookRange(0, 1), vscode.NotebookEditorRevealType.AtTop);
-  await executeCommand("notebook.quitEditAllCells");
-  mkdirSync(dirname(backup), { recursive: true });
-  copyFileSync(path, backup);
-  moveAnswers(path, backup);
-  copyFileSync(source, path);
-  moveAnswers(source, path);
-  replaced.fire();
-
-  await executeCommand("workbench.action.files.revert");
-  await sessions.reset(notebook, vscode.Uri.file(source), vscode.Uri.file(backup));
-  // A text cell keeps showing its answers for as long as its editor is open.
-  await executeCommand("workbench.action.closeActiveEditor");
 }

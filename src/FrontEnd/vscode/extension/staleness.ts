@@ -34,7 +34,7 @@ export function markStaleOutputs(sessions: Sessions): vscode.Disposable {
     vscode.window.onDidChangeVisibleNotebookEditors((editors) => editors.forEach(markOutputs)),
     channel.onDidReceiveMessage(({ editor, message }) => {
       const request = message as StaleRequest;
-      if (request.type === "listStale") markOutputs(editor);
+      if (request.type === "started") markOutputs(editor);
       if (request.type === "update") update(editor.notebook, request.cell);
     }),
     vscode.notebooks.registerNotebookCellStatusBarItemProvider(NOTEBOOK_TYPE, {

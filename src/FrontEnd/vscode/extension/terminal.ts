@@ -9,9 +9,11 @@ export function addToolToPath(context: vscode.ExtensionContext): void {
   if (project === null || !findWorkspace()) return variables.clear();
   variables.description = "Adds the course's `fundamentals` command";
   variables.replace("FUNDAMENTALS_PROJECT", project);
-  // The starter also finds an SDK that isn't on the PATH.
+  // The starter also finds an SDK that isn't on the PATH, or is behind a `dotnet` that has none.
   const folders = [context.asAbsolutePath("terminal"), ...isAbsolute(dotnet) ? [dirname(dotnet)] : []];
-  variables.append("PATH", delimiter + folders.join(delimiter));
+  // A shell's profile can put its own folders first, so this is applied again after that.
+  const timing = { applyAtProcessCreation: true, applyAtShellIntegration: true };
+  variables.prepend("PATH", folders.join(delimiter) + delimiter, timing);
 }
 
 /** The number of the ticket at a path within the workspace, such as "01". */

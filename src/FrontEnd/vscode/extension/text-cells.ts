@@ -1,10 +1,12 @@
 // Tells the Markdown renderer about each cell's prediction, question or exercise, and saves the reader's answers.
 import * as vscode from "vscode";
 import { keyOfGuess, toSaved } from "../../shared/verdict";
-import type { OpenExplanation, Prediction, TextRequest, TextState } from "../contract";
+import type { FrameStarted, OpenExplanation, Prediction, TextRequest, TextState } from "../contract";
 import { type CellAnswer, moveAnswers, readAnswers, saveAnswer } from "./answers";
 import { hasResult, headingsOf, idOf, isCode, isOurs, keyOf, markersOf, textOf } from "./cells";
-import { explanationKey, explanationOf, explanationStateOf, isClosed, showExplainingCode } from "./explanations";
+import {
+  explanationKey, explanationOf, explanationStateOf, hideClosedOutputs, isClosed, showExplainingCode,
+} from "./explanations";
 import { openAt } from "./opening";
 import { runWithoutScrolling } from "./verdicts";
 import { courseOf } from "./workspace";
@@ -73,7 +75,26 @@ export async function openExplanation(editor: vscode.NotebookEditor, game: strin
   const channel = vscode.notebooks.createRendererMessaging("fundamentals.text");
   const message: OpenExplanation = { explained: cells.map(keyOf) };
   void channel.postMessage(message, editor);
-  await showExplainingCode(notebook, { ...saved, [explanationKey(game)]: opened });
+  const answers = { ...saved, [explanationKey(game)]: opened };
+  hideClosedOutputs(notebook, answers);
+  await showExplainingCode(notebook, answers);
+}
+
+/** Keeps the pictures of closed explanations hidden, in each new frame and through each run. */
+export function hideExplainingOutputs(): vscode.Disposable {
+  const update = (notebook: vscode.NotebookDocument): void => {
+    if (isOurs(notebook)) hideClosedOutputs(notebook, answersOf(notebook));
+  };
+  return vscode.Disposable.from(
+    vscode.notebooks.createRendererMessaging("fundamentals.text").onDidReceiveMessage(({ editor, message }) => {
+      if ((message as FrameStarted).type === "started") update(editor.notebook);
+    }),
+    vscode.workspace.onDidChangeNotebookDocument(({ notebook, contentChanges, cellChanges }) => {
+      const hasNewOutputs = cellChanges.some(({ cell, outputs }) => outputs && markersOf(cell).explains !== undefined);
+      if (hasNewOutputs || contentChanges.length > 0) update(notebook);
+    }),
+    vscode.window.onDidChangeVisibleNotebookEditors((editors) => editors.forEach(({ notebook }) => update(notebook))),
+  );
 }
 
 export const answersOf = ({ uri }: vscode.NotebookDocument): Answers => guarded(() => readAnswers(uri.fsPath)) ?? {};

@@ -5,8 +5,9 @@ import type { Entry } from "../contract";
 import { codeCells, textOf } from "./cells";
 import { NEW_VERSION_LABEL } from "./earlier-version";
 import { pathToKeep } from "./kept-versions";
+import { hasWork } from "./notebook-files";
 import { findHeading, openAt } from "./opening";
-import { replaceNotebook } from "./restoring";
+import { replaceNotebook, save, unlessBusy } from "./replacing";
 import type { Sessions } from "./sessions";
 import { fileOf } from "./workspace";
 
@@ -14,36 +15,44 @@ import { fileOf } from "./workspace";
 export async function openExercise(
   exercise: Entry, context: vscode.ExtensionContext, sessions: Sessions,
 ): Promise<void> {
-  const path = exercise.path!;
-  const uri = fileOf(path);
+  const uri = fileOf(exercise.path!);
   const cell = findExercise(await vscode.workspace.openNotebookDocument(uri), exercise);
   if (cell !== undefined) return openAt(uri, cell);
 
-  const kept = pathToKeep(uri.fsPath);
+  const hasSwitched = await unlessBusy(async () =>
+    await agreesToSwitch(exercise) && await switchToNewVersion(exercise.path!, context, sessions));
+  if (!hasSwitched) return;
+  const { notebook } = await vscode.window.showNotebookDocument(await vscode.workspace.openNotebookDocument(uri));
+  await openAt(uri, await waitForExercise(notebook, exercise));
+}
+
+async function agreesToSwitch(exercise: Entry): Promise<boolean> {
+  const kept = pathToKeep(fileOf(exercise.path!).fsPath);
   const message = `Your version of this chapter doesn't have the exercise “${exercise.title}”.`;
   const detail = `If you switch to the new version, yours is kept as ${basename(kept)}, with your code and answers. `
     + "The Course view lists it under the chapter, and solved exercises stay solved.";
-  const choice = await vscode.window.showInformationMessage(message, { modal: true, detail }, NEW_VERSION_LABEL);
-  if (!choice) return;
-  await switchToNewVersion(path, context, sessions);
-  const { notebook } = await vscode.window.showNotebookDocument(await vscode.workspace.openNotebookDocument(uri));
-  await openAt(uri, await waitForExercise(notebook, exercise));
+  return Boolean(await vscode.window.showInformationMessage(message, { modal: true, detail }, NEW_VERSION_LABEL));
 }
 
 /** Switches to the new version of a notebook, given its path within the workspace, and opens it at the top. */
 export async function openNewVersion(
   path: string, context: vscode.ExtensionContext, sessions: Sessions,
 ): Promise<void> {
-  const kept = await switchToNewVersion(path, context, sessions);
+  const kept = await unlessBusy(() => switchToNewVersion(path, context, sessions));
+  if (!kept) return;
   await openAt(fileOf(path), 0);
   void vscode.window.showInformationMessage(`Yours is kept as ${basename(kept)}.`);
 }
 
-/** Returns the full path of the reader's version. */
-async function switchToNewVersion(path: string, context: vscode.ExtensionContext, sessions: Sessions): Promise<string> {
-  const uri = fileOf(path);
+/** Returns the full path of the reader's version, or undefined if the notebook is already as new. */
+async function switchToNewVersion(
+  path: string, context: vscode.ExtensionContext, sessions: Sessions,
+): Promise<string | undefined> {
+  const [uri, original] = [fileOf(path), context.asAbsolutePath(`originals/${path}`)];
+  await save(uri);
+  if (!hasWork(uri.fsPath, original)) return undefined;
   const kept = pathToKeep(uri.fsPath);
-  await replaceNotebook(uri, context.asAbsolutePath(`originals/${path}`), kept, sessions);
+  await replaceNotebook(uri, original, kept, sessions);
   return kept;
 }
 

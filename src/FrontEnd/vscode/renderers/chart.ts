@@ -5,6 +5,7 @@ import { plotlyFrom } from "../../page/charts/library";
 import { addPhoneCharts } from "../../page/charts/setup";
 import { CONTROLS_MIME_TYPE } from "../../shared/controls/state";
 import { DIAGRAM_MIME_TYPE } from "../contract";
+import { fetchText, loaderOf } from "./loading";
 import { Panels } from "./panels";
 import { isDark, loadStyles } from "./styles";
 
@@ -17,23 +18,29 @@ interface Diagram {
   alt: string;
 }
 
-const urlOf = (name: string): string => new URL(name, import.meta.url).href;
+const addScript = (src: string): Promise<void> => new Promise((resolve, reject) =>
+  document.head.append(element("script", { src, onload: () => resolve(), onerror: reject })));
 
-const load = (name: string): Promise<void> => new Promise((resolve, reject) => document.head.append(
-  element("script", { src: urlOf(name), onload: () => resolve(), onerror: () => reject(new Error(`${name} couldn't be loaded.`)) })));
+const loadPlotlySubset = loaderOf("plotly-subset.js", addScript);
+const loadCharts = loaderOf("charts.js", addScript);
+const loadDarkColors = loaderOf("dark-colors.json", async (url) =>
+  document.head.append(element("script", { type: "application/json", id: "dark-colors" }, await fetchText(url))));
 
-export const activate: ActivationFunction = async (context) => {
+/** charts.js reads the colors as it starts. */
+const loadFiles = (): Promise<unknown> => Promise.all([loadStyles(), loadPlotlySubset(), loadDarkColors().then(loadCharts)]);
+
+export const activate: ActivationFunction = (context) => {
   const plain = (html: string): string => new DOMParser().parseFromString(html, "text/html").body.textContent;
   Object.assign(window, { book: { element, plain, isDark, report: console.error } });
-  window.plotlyFor = plotlyFrom(() => load("plotly.js"));
+  window.plotlyFor = plotlyFrom(loaderOf("plotly.js", addScript));
   addPhoneCharts();
-  const darkColors = await (await fetch(urlOf("dark-colors.json"))).text();
-  document.head.append(element("script", { type: "application/json", id: "dark-colors" }, darkColors));
-  await Promise.all([loadStyles(), load("plotly-subset.js"), load("charts.js")]);
   announceThemeChanges();
   const panels = new Panels(context, chartOf);
   return {
-    async renderOutputItem(item, place) {
+    async renderOutputItem(item, place, signal) {
+      // VS Code activates a renderer only once, so a failure there would last until the tab closes.
+      await loadFiles();
+      if (signal.aborted) return;
       if (item.mime === CONTROLS_MIME_TYPE) return panels.render(item, place);
       if (item.mime === DIAGRAM_MIME_TYPE) return place.replaceChildren(diagramOf(item.json() as Diagram));
       const figure = item.json() as Figure;

@@ -1,4 +1,6 @@
 // Takes the book's own rules for the parts that the editor shows too.
+import { fetchText, loaderOf } from "./loading";
+
 const CLASSES = [
   "question", "option", "feedback", "interactive", "clear-answer", "prediction", "guess-verdict", "prompt", "predict",
   "change", "exercise-help", "help-buttons", "chart", "frame", "plot", "slider", "choices", "chosen",
@@ -40,9 +42,11 @@ control-panel pre { margin: 0.5em 0; white-space: pre-wrap; }
 export const isDark = (): boolean =>
   document.body.matches(".vscode-dark, .vscode-high-contrast:not(.vscode-high-contrast-light)");
 
-export async function loadStyles(): Promise<CSSStyleSheet> {
+export const loadStyles = loaderOf("book.css", async (url) => adoptStyles(await fetchText(url)));
+
+async function adoptStyles(css: string): Promise<CSSStyleSheet> {
   const book = new CSSStyleSheet();
-  await book.replace(await (await fetch(new URL("book.css", import.meta.url))).text());
+  await book.replace(css);
   const colors = (book.cssRules[0] as CSSStyleRule).style;
   const variables = [...colors].filter((name) => name.startsWith("--")).map((name) => `${name}: ${colors.getPropertyValue(name)};`);
   const styles = new CSSStyleSheet();

@@ -9,13 +9,16 @@ import { guessLine, showGuess } from "../../shared/guess";
 import { hash } from "../../shared/hash";
 import { Question } from "../../shared/question";
 import type {
-  ExplanationState, KeyboardMessage, KeyboardRequest, OpenExplanation, Prediction, ShowStale, ShowVerdict,
+  ExplanationState, HideOutputs, KeyboardMessage, KeyboardRequest, OpenExplanation, Prediction, ShowStale, ShowVerdict,
   StaleRequest, TextRequest, TextState,
 } from "../contract";
+import { hideOutputs } from "./hidden-outputs";
 import { keepAnswersUnspoken, menuOf, press, showShortcut, usesScreenReader } from "./keyboard";
 import { showOutput, showParts, showVerdict } from "./scrolling";
 import { StaleMarks } from "./stale-marks";
 import { loadStyles } from "./styles";
+
+type Message = TextState | OpenExplanation | HideOutputs | ShowVerdict | ShowStale | KeyboardMessage;
 
 interface MarkdownIt {
   renderer: { render(tokens: unknown, options: unknown, env?: { outputItem?: { metadata?: { id?: string } } }): string };
@@ -38,7 +41,6 @@ const ANSWER_FOLD = ":scope > details:first-child:not(.explanation), :scope > .e
 
 const connected = new Set<CourseText>();
 let send: (request: TextRequest | KeyboardRequest | StaleRequest) => void;
-let styles: Promise<CSSStyleSheet> | undefined;
 
 /** Wraps a Markdown cell. It stays as it is until the extension says that the notebook is one of the course's. */
 class CourseText extends HTMLElement {
@@ -162,8 +164,7 @@ function openExplanation({ explained }: OpenExplanation): void {
 }
 
 async function updateText(state: TextState): Promise<void> {
-  styles ??= loadStyles();
-  const sheet = await styles;
+  const sheet = await loadStyles();
   for (const text of connected) if (text.key === state.key) text.update(state, sheet);
   if (!state.scrollTo || !state.verdict) return;
   // The text that has the verdict may be too far down to have been drawn yet.
@@ -198,15 +199,16 @@ function announce(text: string): void {
 export const activate: ActivationFunction = async (context) => {
   send = (request) => context.postMessage?.(request);
   const marks = new StaleMarks(send);
-  context.onDidReceiveMessage?.((message: TextState | OpenExplanation | ShowVerdict | ShowStale | KeyboardMessage) => {
+  context.onDidReceiveMessage?.((message: Message) => {
     if ("type" in message) void operate(message);
     else if ("explained" in message) openExplanation(message);
+    else if ("hidden" in message) hideOutputs(message.hidden);
     else if ("stale" in message) marks.show(message.stale);
     else if ("outputIds" in message) void presentVerdict(message);
     else void updateText(message);
   });
   customElements.define("course-text", CourseText);
-  send({ type: "listStale" });
+  send({ type: "started" });
 
   const markdown = await context.getRenderer("vscode.markdown-it-renderer") as unknown as
     { extendMarkdownIt(extend: (markdown: MarkdownIt) => void): void };

@@ -1,0 +1,106 @@
+using System.Text.Json.Nodes;
+using Fundamentals.Notebooks.Documents;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
+
+namespace Chapters.Tests.Editor;
+
+/// <summary>What a chapter shows after its window, its file or its renderer's files have been loaded again.</summary>
+[Trait("Runs", "InFull")]
+public sealed class ReloadingTests
+{
+    private const string Chapter = "02-cap.ipynb";
+    private const string Check = "BreakHeartbeatStore.Check";
+
+    [Fact]
+    public async Task Exercise_SolvedBelowAnEdit_IsStillSolvedAndCurrentAfterAReload()
+    {
+        await using var server = new CodeServer { IsTrusted = true };
+        await server.InstallAsync();
+        var window = await server.OpenAsync(Chapter);
+        await window.Row("Continue").WaitForAsync();
+        await window.PressAtAsync("Copy Stamp", "Control+Home");
+        await window.Page.Keyboard.InsertTextAsync("using System.Text;\n");
+        await SolveAsync(window);
+        await window.SavedAsync(Chapter, saved => saved.ToJson().Contains("Solved"));
+
+        await ReloadAsync(window);
+
+        var result = await window.ScrollToAsync(window.Text.Locator(".output:has([role=status])", new() { HasText = "Solved" }));
+        // The results above are older than the edit, so their marks show that the notebook has been judged.
+        await window.ScrollToAsync(window.Text.Locator(".course-stale").Last, direction: -1);
+        await Expect(result.Locator(".course-stale")).ToHaveCountAsync(0);
+    }
+
+    [Fact]
+    public async Task Result_SavedBeforeALaterEditWasAnalyzed_IsCurrentAfterAReload()
+    {
+        const string name = "stock.ipynb";
+        await using var server = new CodeServer { IsTrusted = true };
+        await server.InstallAsync();
+        // Only a run shows that the second cell leaves the list alone, and so that the third doesn't depend on it.
+        string[] code = ["List<int> stock = [1];", "var size = stock.Count;", "$\"{stock[0]} left\"", "6 * 7"];
+        var cells = code.Select((source, index) => WithId(NotebookText.Code(source), $"cell-{index}"));
+        NotebookDocument.Parse(NotebookText.Of([.. cells]), name)
+            .WithMetadata("kernelspec", Book.Load(Book.Tour).Metadata["kernelspec"]!.DeepClone())
+            .WithMetadata("mutations", new JsonObject())
+            .Save(Path.Combine(server.Workspace, name));
+        var window = await server.OpenAsync(name);
+        await window.WaitForKernelAsync();
+        await window.CommandAsync("Notebook: Run All");
+        await window.SavedAsync(name, saved => !saved.Cells[^1].Outputs.IsEmpty);
+        await window.PressAtAsync("6 * 7", "End");
+        await window.Page.Keyboard.InsertTextAsync(" + 1");
+        await window.Page.Keyboard.PressAsync("Control+s");
+        await window.SavedAsync(name, saved => saved.Cells[^1].Source.Contains("+ 1"));
+
+        await ReloadAsync(window);
+
+        await window.PressAtAsync("6 * 7", "End");
+        await window.Page.Keyboard.InsertTextAsync(" + 2");
+        await window.Text.Locator(".output:has(.course-stale)", new() { HasText = "42" }).WaitForAsync();
+        await Expect(window.Text.Locator(".course-stale")).ToHaveCountAsync(1);
+
+        static JsonObject WithId(JsonObject cell, string id)
+        {
+            cell["id"] = id;
+            return cell;
+        }
+    }
+
+    [Fact]
+    public async Task Game_WhoseFileFailedToLoad_SaysWhatToDoAndWorksOnceItsCellRuns()
+    {
+        await using var server = new CodeServer { IsTrusted = true };
+        await server.InstallAsync();
+        var colors = Path.Combine(server.Extension, "dark-colors.json");
+        File.Move(colors, $"{colors}.away");
+        var window = await server.OpenAsync(Chapter);
+        await window.Row("Continue").WaitForAsync();
+        var error = await window.ScrollToAsync(window.Text.GetByText("Run the cell again").First);
+
+        File.Move($"{colors}.away", colors);
+        await error.ClickAsync();
+        await window.CommandAsync("Notebook: Execute Cell");
+
+        await window.Text.Locator("control-panel img").First.WaitForAsync();
+    }
+
+    private static async Task ReloadAsync(EditorWindow window)
+    {
+        var reloaded = new TaskCompletionSource();
+        window.Page.Load += (_, _) => reloaded.TrySetResult();
+        await window.CommandAsync("Developer: Reload Window");
+        await reloaded.Task.WaitAsync(Patience.Limit);
+        await window.WaitForKernelAsync();
+    }
+
+    private static async Task SolveAsync(EditorWindow window)
+    {
+        var text = window.Text.Locator("course-text", new() { HasText = "break the heartbeat store" });
+        var help = await window.ScrollToAsync(text.Locator(".exercise-help"));
+        await help.GetByRole(AriaRole.Button, new() { Name = "Show solution" }).ClickAsync();
+        var solution = await help.Locator(".solution pre").InnerTextAsync();
+        await window.RunInsteadAsync(await window.ScrollToAsync(window.Line(Check)), solution);
+    }
+}
