@@ -34,11 +34,18 @@ public sealed class Client : Caller, IReceiver
     /// <summary>Gets the client's own seeded random stream. Use it instead of <c>Random.Shared</c>.</summary>
     public override RandomStream Random => field ??= Simulation.Random("client " + Name);
 
-    /// <summary>Gets the simulation's clock, which is always right.</summary>
-    public override TimeProvider Time => Simulation;
+    /// <summary>Gets its clock, which is the simulation's unless you've set <see cref="ClockError"/>.</summary>
+    public override TimeProvider Time =>
+        ClockError == TimeSpan.Zero ? Simulation : new ShiftedClock(Simulation, ClockError);
 
-    /// <summary>Gets the virtual time since the simulation started.</summary>
-    public TimeSpan Now => Simulation.Now;
+    /// <summary>Gets the virtual time since the simulation started, on the client's own clock.</summary>
+    public TimeSpan Now => Simulation.Now + ClockError;
+
+    /// <summary>
+    /// Gets or sets how far its clock is ahead, or behind if negative. Set it before the script reads
+    /// <see cref="Time"/>. Default: zero, which no fault changes.
+    /// </summary>
+    public TimeSpan ClockError { get; set; }
 
     /// <summary>Gets whether the script has finished, successfully or not.</summary>
     public bool IsFinished => _finished;
@@ -148,7 +155,7 @@ public sealed class Client : Caller, IReceiver
             await _script(this);
             Simulation.Guard.Loop.RequireInside("The end of a script");
             Simulation.Guard.OnClientEnded(this, failure: null);
-            Simulation.Trace.Add(Now, TraceKind.Note, Name, detail: Done);
+            Simulation.Trace.Add(Simulation.Now, TraceKind.Note, Name, detail: Done);
         }
         catch (Exception failure)
         {
@@ -166,8 +173,9 @@ public sealed class Client : Caller, IReceiver
         public override void Run()
         {
             // No fault is aimed at a client's steps, so its trace needs only the timeouts.
+            var sim = client.Simulation;
             if (alarm is CallWait)
-                client.Simulation.Trace.Current = alarm.Record(client.Simulation.Trace, client.Now, client.Name);
+                sim.Trace.Current = alarm.Record(sim.Trace, sim.Now, client.Name);
             alarm.Ring();
         }
 
