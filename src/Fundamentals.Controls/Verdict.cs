@@ -15,5 +15,7 @@ internal enum VerdictKind
 
 /// <summary>The result of trying those attacks. See <c>Verdict</c> in state.ts.</summary>
 /// <param name="Kind">Whether one wins.</param>
-/// <param name="Text">What was tried, or why it proves nothing. It never gives a winning attack away.</param>
+/// <param name="Text">
+/// What was tried, or why it proves nothing. It mentions a winning attack only if the reader may be unable to make it.
+/// </param>
 internal sealed record Verdict(VerdictKind Kind, string Text = "");

@@ -96,6 +96,35 @@ test("an attack that the search has missed takes the green away for good", async
   assert.deepEqual(moves.verdict, verdictOf("breakable"));
 });
 
+const ONLY_THE_SEARCH: Verdict = { kind: "breakable", text: "Press Show me." };
+
+test("where only the fault search wins, the reader isn't asked to find the attack", () => {
+  assert.deepEqual(judge(ONLY_THE_SEARCH, WIN, ["a", 1, "holds"]), { tone: "partial", text: ONLY_THE_SEARCH.text });
+});
+
+test("the fault search's failure isn't taken for an attack that the next edit has stopped", () => {
+  assert.equal(judge(undefined, ["[]", 0, "broken", true], ["[]", 1, "calm"]).text, "");
+});
+
+test("Reset leaves the fault search's picture, and the verdict still says who wins", async () => {
+  const stateOf = (isFromSearch: boolean): ControlState => {
+    const board = { status: isFromSearch ? "broken" : "calm", isFromSearch } as Board;
+    return { version: 1, inputs: [], goal: null, hasFailed: false, attack: { picks: [], board } };
+  };
+  const answer = ({ attack }: Positions): ControlState => attack
+    ? stateOf((JSON.parse(attack) as AttackRequest).wantsAnswer === true)
+    : { ...stateOf(false), verdict: ONLY_THE_SEARCH };
+  const moves = new Moves(stateOf(false), (read) => Promise.resolve(answer(read())), () => {});
+  moves.forget();
+  await moves.restart(stateOf(false));
+
+  await moves.setAttack({ picks: [], wantsAnswer: true });
+  assert.deepEqual([moves.isWon, moves.isAtStart], [true, false]);
+  await moves.reset();
+
+  assert.deepEqual([moves.isWon, moves.isAtStart, moves.verdict], [false, true, ONLY_THE_SEARCH]);
+});
+
 test("an attack that release 1 saved opens with its board", () => {
   const input = { name: "Faults", kind: "picks", options: [""], start: 0, value: 0, board: { goal: "Rob Ann." } };
 

@@ -27,6 +27,9 @@ internal sealed record NamedMessage(Flight Flight, string Name, bool IsResponse,
     /// <summary>Gets the words on its arrow.</summary>
     public string Quote => $"“{Words.Body(Flight.Message)}”";
 
+    /// <summary>Gets what it has in common with messages that differ only in their numbers or other contents.</summary>
+    public required string Kind { get; init; }
+
     public static List<NamedMessage> In(Trace trace)
     {
         var namer = new Namer();
@@ -48,7 +51,7 @@ internal sealed record NamedMessage(Flight Flight, string Name, bool IsResponse,
     private sealed class Namer
     {
         private readonly Dictionary<(string From, string To, string Series), int> _counts = [];
-        private readonly Dictionary<long, (string Caller, string Quote)> _requests = [];
+        private readonly Dictionary<long, (string Caller, string Quote, string Kind)> _requests = [];
 
         public NamedMessage Name(Flight flight)
         {
@@ -63,14 +66,20 @@ internal sealed record NamedMessage(Flight Flight, string Name, bool IsResponse,
             if (_requests.TryGetValue(message.Request, out var request) && request.Caller == message.To)
             {
                 var response = Numbered(message, "response", series: $"response {request.Quote}");
-                return new(flight, $"{message.From}'s {response} to {message.To}'s {request.Quote}", IsResponse: true, aim);
+                var name = $"{message.From}'s {response} to {message.To}'s {request.Quote}";
+                return new(flight, name, IsResponse: true, aim) { Kind = $"response to {request.Kind}" };
             }
 
             var quote = Numbered(message, $"“{Words.Text(steadyText)}”", series: $"request {Words.Text(steadyText)}");
+            var kind = $"{WithoutDigits(steadyText)} from {message.From} to {message.To}";
             if (message.Request > 0)
-                _requests.TryAdd(message.Request, (message.From, quote));
-            return new(flight, $"{message.From}'s {quote} to {message.To}", IsResponse: false, aim);
+                _requests.TryAdd(message.Request, (message.From, quote, kind));
+            return new(flight, $"{message.From}'s {quote} to {message.To}", IsResponse: false, aim) { Kind = kind };
         }
+
+        private static string WithoutDigits(string text) => text.AsSpan().ContainsAnyInRange('0', '9')
+            ? string.Concat(text.Where(letter => !char.IsAsciiDigit(letter)))
+            : text;
 
         private string Numbered(Message message, string words, string series)
         {

@@ -1,5 +1,3 @@
-using Fundamentals.Charts;
-
 namespace Fundamentals.Exercises.Attacks;
 
 /// <summary>
@@ -26,22 +24,13 @@ internal sealed class PickSearch(Func<List<Pick>, RunCache, PickedRun> play, Att
     private readonly HashSet<string> _triedPairs = new(StringComparer.Ordinal);
     private readonly List<PickedRun> _survivors = [];
     private int _singleCount;
-    private bool _hasTriedAllPairs;
 
     /// <summary>Gets what a search that found nothing has covered.</summary>
-    public string Coverage => $"Its rules hold under {SinglesTried}{PairsTried}.";
+    public string Coverage => options.OneFaultAtATime ? $"{SinglesTried}, one at a time" : SinglesTried;
 
     private string SinglesTried => _survivors.Count < _singleCount
         ? $"a sample of {_survivors.Count} of the {_singleCount} faults on the menu"
         : "every fault on the menu";
-
-    private string PairsTried => (_triedPairs.Count, _hasTriedAllPairs) switch
-    {
-        _ when options.OneFaultAtATime => ", one at a time",
-        (0, _) => "",
-        (_, true) => ", alone and in pairs",
-        var (count, _) => $", and a sample of {Numbers.Of(count, "pair")}",
-    };
 
     /// <summary>Returns the picks that break the design, or null. Call it once.</summary>
     public List<Pick>? Find(long budget) => FindSingle() ?? FindSecondClick(budget);
@@ -66,9 +55,10 @@ internal sealed class PickSearch(Func<List<Pick>, RunCache, PickedRun> play, Att
 
     private List<Pick>? FindSingle()
     {
-        var singles = MenuOf(play([], _cache)).ToList();
+        var calm = play([], _cache);
+        var singles = MenuSample.Order(MenuOf(calm), calm.FindNews());
         _singleCount = singles.Count;
-        foreach (var pick in singles.TakeWhile(_ => _cache.Cost < SingleFaultBudget))
+        foreach (var (pick, _) in singles.Where(single => single.IsFirstOfKind || _cache.Cost < SingleFaultBudget))
         {
             var run = play([pick], _cache);
             if (run.IsBroken)
@@ -95,7 +85,6 @@ internal sealed class PickSearch(Func<List<Pick>, RunCache, PickedRun> play, Att
                 return picks;
         }
 
-        _hasTriedAllPairs = true;
         return null;
     }
 

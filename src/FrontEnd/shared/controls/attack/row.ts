@@ -8,6 +8,8 @@ import type { Board, Chip, Point, Spot } from "./board";
 import { Handles } from "./handles";
 import { Menu } from "./menu";
 
+const NOT_CLICKABLE = "You can't click this run. Edit the code to try again, or press Reset to choose your own faults.";
+
 function invitation({ spots }: Board): string {
   const hasBars = spots.some(({ kind }) => kind === "bar");
   return `You are the network. Click a circle to attack a message${hasBars ? ", or a square to crash a service" : ""}.`;
@@ -65,9 +67,10 @@ export class AttackRow {
     this.#role.record({ ...board, attack: JSON.stringify(this.#picks), version: this.moves.version });
     setText(this.#goal, board.goal);
     this.#chips.replaceChildren(...board.chips.map((chip) => this.#createChip(chip)));
-    this.#add.disabled = this.#search.disabled = board.spots.length === 0;
+    this.#add.disabled = board.spots.length === 0;
+    this.#search.disabled = board.status === "faulty";
     this.#copy.disabled = false;
-    this.#setLesson(board.lesson);
+    this.#setLesson(this.moves.showsFaultSearch ? NOT_CLICKABLE : board.lesson);
   }
 
   #showError(): void {

@@ -8,9 +8,15 @@ internal sealed class Races(AimedSearch search) : Phase(search)
     private const int RunsAmongUsers = 300;
     private const int RunsWithJobs = 150;
 
+    // Heartbeats make every run dear, but mustn't keep a short search from letting the users meet.
+    private const int FirstRuns = 30;
+    private const int EventsForFirstRuns = 50_000;
+
     public override string Name => "late starts";
 
     protected override int Budget => 500;
+
+    protected override int FewestRuns => (int)Math.Min(FirstRuns, EventsForFirstRuns / Search.Baseline.EventCount);
 
     protected override IEnumerable<Trial> Trials()
     {
