@@ -36,11 +36,23 @@ internal sealed class AttackCosts(IPage page, ICDPSession processes)
             books.Add(
             """),
         new("01-fallacies", "timeout-attack", "timeout-attack", "PaymentResult.Declined", "PaymentResult.Unknown"),
+        new("01-fallacies", "outage-attack", "settle", "        result = await Pay(shop, paymentId);", """
+            result = shop.Now < 12.Hours ? await Pay(shop, paymentId) : await LookUp(shop, paymentId);
+            """),
         new("02-cap", "crash-attack", "quorum-store", "quorum: 3", "quorum: 2"),
         new("02-cap", "standby-attack", "standby-design", "<string>(\"Oslo\"", "<string>(\"Paris\""),
         new("03-pacelc", "card-attack", "card-design", "w: 3", "w: 2") { AlsoChange = ("r: 1", "r: 2") },
+        new("03-pacelc", "strict-attack", "strict-design", "return card;", """
+            await WriteCard(checkout, card, w: 2);
+            return card;
+            """),
+        new("03-pacelc", "slow-clock", "reactivate", "= clockMs", "= (await ReadCard(app, r: 2)).Version + 1"),
         new("04-consistency-models", "reload-attack", "reload-attack", "\"Replica\"", "\"Primary\""),
         new("04-consistency-models", "sticky-attack", "sticky-design", "\"Replica B\", new", "\"Primary\", new"),
+        new("04-consistency-models", "routing-attack", "routing-design", "(cleo).LoadAddress(replica)", """
+            (cleo).LoadAddress("Primary")
+            """),
+        new("04-consistency-models", "go-ahead-attack", "label-design", "Replica B", "Addresses"),
         new("08-failure-modes", "health-attack", "health-design", "\"OK\"", "app.Call<string>(\"Disk\", \"read\")"),
         new("12-messages", "tuesday", "payment", "4.Milliseconds", "3.Milliseconds"),
     ];
@@ -75,7 +87,7 @@ internal sealed class AttackCosts(IPage page, ICDPSession processes)
     private async Task MeasureAsync(Edit edit)
     {
         var design = page.Locator($".cell[data-key='{edit.Design}']");
-        var verdict = page.Locator($".cell[data-key='{edit.Attack}'] > .outputs .attack .feedback");
+        var verdict = page.Locator($".cell[data-key='{edit.Attack}'] > .outputs .feedback[data-tone]:visible");
         var original = await design.Locator(".code code").First.TextContentAsync();
         var code = original!.Replace(edit.Find, edit.Replacement, StringComparison.Ordinal);
         if (edit.AlsoChange is var (find, replacement))

@@ -187,6 +187,24 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
         Assert.True((await chapter.MoveAsync(("Bob's city", "Oslo"), ("Bob clicks at", "125 ms"))).IsGoalMet);
     }
 
+    [Theory]
+    [InlineData(0)]
+    [InlineData(500)]
+    public async Task Race_WithAReadAfterTheWrite_IsNeverFixed(int pauseMs)
+    {
+        var readBack = $$"""
+            if (stock != "1 left")
+                return "is told “Sold out”";
+            await WriteMajority(app, app.Name);
+            await app.Delay({{pauseMs}}.Milliseconds);
+            if (await ReadMajority(app) != app.Name)
+                return "is told “Sold out”";
+            """;
+        const string Write = "await WriteMajority(app, \"sold out\");";
+
+        Assert.Equal("unclear", await chapter.JudgeAsync("race-design", Write, readBack, "race"));
+    }
+
     [Fact]
     public async Task MajorityStore_WithAWriteOnOneReplica_IsNotLinearizable() =>
         Assert.Equal("Bob new, and Ann old", await chapter.RunAsync("""

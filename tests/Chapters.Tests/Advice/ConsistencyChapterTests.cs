@@ -5,6 +5,8 @@ namespace Chapters.Tests.Advice;
 public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chapter)
     : IClassFixture<ConsistencyChapterTests.Chapter>
 {
+    private const string CleosRead = "session.Load(\"Replica B\", primary: \"Addresses\")";
+
     private const string AddDatabases = """
         void AddDatabases(Simulation sim)
         {
@@ -304,6 +306,25 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
         await chapter.RunAsync(chapter.Source("label-design").Edit(find, replacement));
 
         Assert.Equal(verdict, await JudgeAsync("go-ahead-attack"));
+    }
+
+    [Theory]
+    [InlineData("routing-design", "routing-attack", "new Session(cleo).LoadAddress(replica)", "replica", "Primary")]
+    [InlineData("label-design", "go-ahead-attack", CleosRead, "\"Replica B\"", "Addresses")]
+    public async Task Round_WithAReplicaAsThePrimarysFallback_IsNotGreen(
+        string design, string game, string read, string replica, string primary)
+    {
+        await chapter.RunCellsAsync("session", "causal-session", "causal-replay");
+        var withFallback = $$"""
+            LoadWithFallback();
+            async Task<string> LoadWithFallback()
+            {
+                try { return await {{read.Edit(replica, $"\"{primary}\"")}}; }
+                catch (TimeoutException) { return await {{read}}; }
+            }
+            """;
+
+        Assert.Equal("breakable", await chapter.JudgeAsync(design, read, withFallback, game));
     }
 
     [Theory]

@@ -120,6 +120,17 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     }
 
     [Theory]
+    [InlineData("10.Hours", true)]
+    [InlineData("1.Seconds", false)]
+    public async Task Outage_WithOnlyLookups_IsSurvivedIfNoRequestCanStillArrive(string pause, bool isGreen)
+    {
+        var design = chapter.Source("settle").Edit("        result = await Pay(", "        result = await LookUp(")
+            .Edit("Delay(10.Hours)", $"Delay(shop.Now < 10.Seconds ? {pause} : 10.Hours)");
+
+        Assert.Equal(isGreen, await IsGreenAsync(design, "outage-attack"));
+    }
+
+    [Theory]
     [InlineData("if (!parcels.Contains(webhook.Order))", true)]
     [InlineData("if (parcels.Count < 1)", false)]
     [InlineData("if (webhook.Mac.Length == 32)", false)]

@@ -107,6 +107,14 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
         Assert.Equal(verdict, await chapter.JudgeAsync("strict-design", find, replacement, "strict-attack"));
 
     [Fact]
+    public async Task Round2_WithAQuorumOfFour_NamesTheMistake()
+    {
+        var start = await chapter.AttackAsync(chapter.Source("card-design").Edit("w: 3", "w: 4"), "card-attack");
+
+        Assert.Contains("quorum ('4')", start.Finding);
+    }
+
+    [Fact]
     public async Task Round3_WithTheAnswersLine_IsGreen()
     {
         var repair = ReaderSession.ListingOf("03-pacelc.ipynb", "strict-attack-why");
@@ -128,6 +136,10 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
 
     [Theory]
     [InlineData("= clockMs", "= clockMs + 5000", "breakable")]
+    [InlineData("= clockMs", "= (int)app.Now.TotalMilliseconds", "breakable")]
+    [InlineData("= clockMs", "= (int)app.Time.GetUtcNow().TimeOfDay.TotalMilliseconds", "breakable")]
+    [InlineData("= clockMs", "= (int)app.Time.GetElapsedTime(0).TotalMilliseconds", "breakable")]
+    [InlineData("= clockMs", "= status == \"frozen\" ? 3 : 2", "unclear")]
     [InlineData("= clockMs", "= (await ReadCard(app, r: 1)).Version + 1", "unclear")]
     [InlineData("= clockMs", "= (await ReadCard(app, r: 3)).Version + 1", "unclear")]
     [InlineData("version), w: 2", "version), w: 3", "breakable")]
