@@ -15,6 +15,10 @@ internal static class ExecuteCommand
 {
     public const string Name = "execute";
 
+    // Cells hand their results to the host through these, so both must use the host's copies, as in a kernel.
+    private static readonly string[] DisplayLibraries =
+        ["Fundamentals.Controls", "Microsoft.AspNetCore.Html.Abstractions", "Microsoft.DotNet.Interactive.Formatting"];
+
     public static Command Create()
     {
         var command = new DescribedCommand(Name, "Runs the notebooks that standard input names, for the other verbs.") { Hidden = true, Examples = [Name] };
@@ -50,8 +54,8 @@ internal static class ExecuteCommand
         return ExitCodes.Success;
     }
 
-    // A workspace's libraries can be older than this program's. Only the controls are always the host's, as in a kernel.
+    // A workspace's libraries can be older than this program's.
     private static bool IsWorkspaceLibrary(string path) =>
         path.Replace('\\', '/').Contains($"/{WorkspaceContents.Libraries}/", StringComparison.Ordinal)
-        && Path.GetFileName(path) != "Fundamentals.Controls.dll";
+        && !DisplayLibraries.Contains(Path.GetFileNameWithoutExtension(path));
 }

@@ -51,20 +51,24 @@ public sealed class WorkspaceCommandTests : IDisposable
     }
 
     [Fact]
-    public async Task Verify_InAWorkspace_LoadsItsOwnLibraries()
+    public async Task Verify_InAWorkspace_LoadsItsOwnLibrariesAndShowsWhatTheyFormat()
     {
-        const string Library = ".fundamentals/lib/course/Fundamentals.Core.dll";
+        const string Libraries = $"{WorkspaceContents.Libraries}/course";
         WriteWorkspace($$"""
-            #r "{{Library}}"
-            var library = typeof(Fundamentals.Clocks.VectorClock).Assembly;
-            System.IO.File.WriteAllText("context", System.Runtime.Loader.AssemblyLoadContext.GetLoadContext(library).Name);
+            #r "{{Libraries}}/Fundamentals.Core.dll"
+            #r "{{Libraries}}/Microsoft.DotNet.Interactive.Formatting.dll"
+            using Fundamentals.Clocks;
+            var context = System.Runtime.Loader.AssemblyLoadContext.GetLoadContext(typeof(Dot).Assembly);
+            Microsoft.DotNet.Interactive.Formatting.Formatter.Register<Dot>(_ => $"from {context.Name}");
+            default(Dot)
             """);
-        File.Copy(typeof(Clocks.VectorClock).Assembly.Location, _folder.Write($"my-course/{Library}", ""), overwrite: true);
+        foreach (var file in Directory.GetFiles(Repository.Own!.BuildFolder("Fundamentals.Exercises"), "*.dll"))
+            File.Copy(file, _folder.Write($"my-course/{Libraries}/{Path.GetFileName(file)}", ""), overwrite: true);
 
-        var result = await CliInProcess.RunAsync(_folder["my-course"], "verify");
+        var result = await CliInProcess.RunAsync(_folder["my-course"], "verify", "--keep", _folder["kept"]);
 
         Assert.Equal((ExitCodes.Success, ""), (result.ExitCode, result.Error));
-        Assert.Equal("C# session", _folder.Read("my-course/context"));
+        Assert.Contains("from C# session", _folder.Read("kept/00.ipynb"));
     }
 
     [Fact]
