@@ -33,8 +33,8 @@ public sealed class SimulationInCellsTests(SessionWithTheCourse course) : IClass
     {
         var error = await FailureAsync(code);
 
-        Assert.Contains("CS0619", error.Message);
-        Assert.Contains("can't be async", error.Message);
+        Assert.Contains("CS0619", error);
+        Assert.Contains("can't be async", error);
     }
 
     [Fact]
