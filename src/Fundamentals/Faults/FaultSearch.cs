@@ -61,7 +61,7 @@ public sealed class FaultSearch
     /// </summary>
     /// <param name="scenario">
     /// Adds nodes and clients to the given simulation, states its rules and runs it. An exception counts as a failure,
-    /// and so does serving no client. It must keep no state between calls.
+    /// and so does serving no client or leaving one to hang. It must keep no state between calls.
     /// </param>
     /// <param name="faults">Replaces that search with the nemesis's random schedules for these options.</param>
     /// <param name="seeds">
@@ -104,8 +104,8 @@ public sealed class FaultSearch
     /// <summary>Runs another scenario, such as the repaired design, with the same seed and faults.</summary>
     /// <param name="scenario">The scenario. It must have the nodes that the faults name.</param>
     /// <returns>
-    /// The finished simulation, ready to be drawn. If it passes although a fault never struck, its
-    /// <see cref="Simulation.Warnings"/> say so.
+    /// The finished simulation, ready to be drawn. If it passes although a fault never struck or a user still hangs,
+    /// its <see cref="Simulation.Warnings"/> say so.
     /// </returns>
     public Simulation Replay(Action<Simulation> scenario)
     {
@@ -113,12 +113,13 @@ public sealed class FaultSearch
         var sim = SearchRuns.Create(_shown.Seed, Schedule);
         sim.RecordState();
         scenario(sim);
-        if (sim.Violation is null && Schedule.DescribeMisses(sim) is { } misses)
-        {
+        if (sim.Violation is not null)
+            return sim;
+        if (Schedule.DescribeMisses(sim) is { } misses)
             sim.Guard.Warnings.Add(cause: "missed faults", misses);
-            sim.Guard.Warnings.Flush();
-        }
-
+        if (sim.Clients.Any(user => user.Name == _shown.StuckUser && !user.IsFinished))
+            sim.Guard.Warnings.Add(cause: "stuck user", $"{_shown.StuckUser} still hasn't finished when this run ends.");
+        sim.Guard.Warnings.Flush();
         return sim;
     }
 
@@ -139,6 +140,8 @@ public sealed class FaultSearch
             statements.Add($"Assert.Null({code.Sim}.Violation);");
         if (failure.StartsWith(CalmRun.NobodyIsServed, StringComparison.Ordinal))
             statements.Add($"Assert.Contains({code.Sim}.Clients, client => client.IsServed is true);");
+        if (_shown.StuckUser is { } user)
+            statements.Add($"Assert.True({code.Sim}.Clients.Single(user => user.Name == {Code.Of(user)}).IsFinished);");
         if (Schedule.Faults.Count > 0)
             statements.Add($"{code.Schedule}.AssertStruck({code.Sim});");
         return ReplayCode.TestOf(name, failure, statements);
@@ -234,8 +237,9 @@ public sealed class FaultSearch
         {
             Doubts = [.. new DoubtFinder(_runs, calm, _returnsFailure).OfAimed(search)];
             var report = new PassReport(_runs, calm, Doubts);
-            Caveats = [.. new OutageReport(search).DescribeWeakSpots(), .. report.Caveats()];
-            return report.OfAimed(search);
+            var outages = new OutageReport(search, new Overtime(_runs, calm));
+            Caveats = [.. outages.WeakSpotLines, .. report.Caveats()];
+            return report.OfAimed(search, outages);
         }
 
         _shown = new FailureShrinker(_runs, failed).ShrinkAimed();

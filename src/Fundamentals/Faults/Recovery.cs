@@ -1,18 +1,19 @@
 namespace Fundamentals.Faults;
 
+/// <summary>How far a run goes on after its usual end: until it's done, or has used up the time or the events.</summary>
+internal sealed record ExtraTime(TimeSpan Length, long Events, Func<Simulation, bool> IsDone);
+
 /// <summary>
 /// Lengthens a run that has reached its <see cref="FaultSchedule.RunLength"/>, so that a design isn't judged before it
 /// has had time to recover from its faults.
 /// </summary>
 internal sealed class Recovery(Simulation simulation, TimeSpan runLength)
 {
-    private static readonly TimeSpan LongestOvertime = 24.Hours;
-
     /// <summary>Gets how long the run goes on after the last fault is over.</summary>
     public TimeSpan Length => runLength / 2;
 
-    /// <summary>Gets for how many events the run goes on even after that, unless it's done.</summary>
-    public (long Events, Func<bool> IsDone)? Overtime { get; init; }
+    /// <summary>Gets how far the run goes on even after that, or null.</summary>
+    public ExtraTime? Overtime { get; init; }
 
     /// <summary>Gets the goal that was false when the run should have ended, and for how much longer it was.</summary>
     public (string Goal, TimeSpan Length)? GoalWait { get; private set; }
@@ -80,9 +81,9 @@ internal sealed class Recovery(Simulation simulation, TimeSpan runLength)
 
     private void RunOvertime()
     {
-        if (Overtime is not var (events, isDone))
+        if (Overtime is not var (length, events, isDone))
             return;
         var lastEvent = simulation.EventCount + events;
-        simulation.RunEvents(simulation.Now + LongestOvertime, () => !isDone() && simulation.EventCount < lastEvent);
+        simulation.RunEvents(simulation.Now + length, () => !isDone(simulation) && simulation.EventCount < lastEvent);
     }
 }

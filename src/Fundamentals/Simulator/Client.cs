@@ -160,7 +160,8 @@ public sealed class Client : Caller, IReceiver
         catch (Exception failure)
         {
             Simulation.Trace.Observer?.OnThrown(failure);
-            Simulation.Guard.OnClientEnded(this, failure);
+            var isAbsorbed = Simulation.UncaughtErrors?.TryAbsorb(this, failure) is true;
+            Simulation.Guard.OnClientEnded(this, isAbsorbed ? null : failure);
         }
 
         _finished = true;

@@ -68,6 +68,12 @@ internal sealed class Node : INode, IReceiver
     /// <summary>Gets whether it crashes when the current step ends, and so sends nothing more.</summary>
     public bool IsCrashing => _crashAfterStep is not null;
 
+    /// <summary>
+    /// Gets or sets whether it stops for good at time zero. It still sets itself up, because rules may read its state,
+    /// but it sends nothing and runs no job.
+    /// </summary>
+    public bool StopsAtStart { get; set; }
+
     /// <summary>Gets whether a crash has ended, but the event that starts the node again hasn't run yet.</summary>
     public bool IsRestarting => Incarnation > 0 && _startEvent is not null;
 
@@ -91,7 +97,8 @@ internal sealed class Node : INode, IReceiver
         Message.RequireBody(body);
         _simulation.Guard.Loop.RequireInside("Send");
         _simulation.Guard.StepLimit.CountStart();
-        _simulation.Network.Send(Endpoint, to, body, request);
+        if (!StopsAtStart)
+            _simulation.Network.Send(Endpoint, to, body, request);
     }
 
     public long NewRequest() => _simulation.Network.NewRequest();

@@ -104,6 +104,9 @@ public sealed partial class Simulation : TimeProvider
     /// <summary>Gets or sets what stops a runaway model, or null outside a search or an exercise's check.</summary>
     internal RunLimit? Limit { get; set; }
 
+    /// <summary>Gets or sets what keeps an injected error from ending the run, or null outside a search.</summary>
+    internal UncaughtErrors? UncaughtErrors { get; set; }
+
     /// <summary>Gets or sets what lengthens the run, if a schedule with a run length has been installed.</summary>
     internal Recovery? Recovery { get; set; }
 

@@ -32,6 +32,7 @@ internal static class FailureWords
                 $"gets an {Words.Error(fault)} for {Quote(run.Traffic.RequestOf(flight)!)}",
             TraceKind.Deliver => $"gets {Quote(flight!)} from {flight!.Sender}",
             TraceKind.Timeout => $"stops waiting for {Words.Name(step.Message!.To)}",
+            _ when step.Detail is IAlarm.TimerName => "wakes up on a timer",
             _ => $"runs its {Value($"{step.Detail}")} timer",
         };
         var change = run.ChangeBy(step) is { } words ? $", and {words}" : "";

@@ -83,6 +83,7 @@ internal static class Remarks
         {
             TraceKind.Note => (detail, $"notes “{Font.Clean($"{happened.Detail}", 120)}”"),
             TraceKind.Timeout => (CallTimesOut, $"gives up on its call to {Words.Name(happened.Message!.To)}"),
+            _ when detail == IAlarm.TimerName => ("timer", "wakes up on a timer"),
             _ => ($"timer: {detail}", $"runs its “{detail}” timer"),
         };
         return new Remark(happened.Node, happened.At, text, action)

@@ -10,6 +10,10 @@ internal sealed class AimedSearch
     private const int SeedsForServices = 100;
     private const int SeedsForStateMachines = 1000;
 
+    // These are for each permanent fault. A lost message breaks the most failovers, so those pairs come early.
+    private const int RunsWithLosses = 200;
+    private const int RunsWithOtherFaults = 800;
+
     private readonly NewSituations _situations;
 
     public AimedSearch(SearchRuns runs, Simulation calm, int? seeds)
@@ -33,6 +37,7 @@ internal sealed class AimedSearch
     [
         new Races(this),
         RequiredOutages,
+        new OutagePairs(this, [FaultKind.Loss], RunsWithLosses),
         new SingleFaults(this),
         new WrongClocks(this),
         new EverydayPairs(this),
@@ -40,12 +45,16 @@ internal sealed class AimedSearch
         new LaggingNodes(this),
         _situations,
         new RandomSchedules(this),
+        new OutagePairs(this, Enum.GetValues<FaultKind>().Except([FaultKind.Loss]), RunsWithOtherFaults),
+        new VeryLateMessages(this),
         OtherOutages,
     ];
 
     public RequiredOutages RequiredOutages => field ??= new(this);
 
     public OtherOutages OtherOutages => field ??= new(this);
+
+    public FarFuture FarFuture => field ??= new(this);
 
     public SearchRuns Runs { get; }
 
@@ -84,6 +93,8 @@ internal sealed class AimedSearch
             phase.Run();
         }
     }
+
+    public FaultSchedule ScheduleOf(params ScheduledFault[] faults) => new(faults) { RunLength = Scale.RunLength };
 
     public Trial Try(IEnumerable<ScheduledFault> faults, ulong seed = 1)
     {

@@ -5,6 +5,9 @@ internal static class CalmRun
 {
     public const string NobodyIsServed = "No client is served.";
 
+    // Eight digits of a GUID have no letter in one run of 43, and so in five runs practically never.
+    private const int RerunsForCounter = 3;
+
     /// <summary>Returns the first run, which has a failure if the design doesn't even work without faults.</summary>
     public static Trial Check(SearchRuns runs)
     {
@@ -20,7 +23,9 @@ internal static class CalmRun
         var secondGoals = new GoalHistory();
         var second = RunWatched(runs, secondGoals);
         RequireOwnNodes(sim, second.Simulation);
-        RequireSameFacts(firstFacts, FactsOf(second.Simulation));
+        var secondFacts = FactsOf(second.Simulation).ToList();
+        RequireSameFacts(firstFacts, secondFacts);
+        RequireNoCounter(firstFacts, secondFacts, runs);
         if (second.Failure != first.Failure || second.Simulation.EventCount != sim.EventCount)
             throw KeepsState("The same run went differently.");
         if (!firstGoals.Values.SequenceEqual(secondGoals.Values))
@@ -74,9 +79,32 @@ internal static class CalmRun
         foreach (var (one, other) in first.Zip(second))
         {
             if (one != other && RandomIds.Mask(one) != RandomIds.Mask(other))
-                throw KeepsState($"The same run went differently: first “{one}”, and then “{other}”.");
+                throw WentDifferently(one, other);
         }
     }
+
+    // A long number may be a counter, or a part of a GUID that happens to have no letter. Only a counter stays one.
+    private static void RequireNoCounter(List<string> first, List<string> second, SearchRuns runs)
+    {
+        var suspects = ChangedNumbers(first, second).ToList();
+        for (var rerun = 0; rerun < RerunsForCounter && suspects.Count > 0; rerun++)
+        {
+            var later = FactsOf(RunWatched(runs, new GoalHistory()).Simulation);
+            suspects = [.. suspects.Intersect(ChangedNumbers(first, later))];
+        }
+
+        if (suspects is [var (fact, _), ..])
+            throw WentDifferently(first[fact], second[fact]);
+    }
+
+    private static IEnumerable<(int Fact, int Position)> ChangedNumbers(List<string> first, IEnumerable<string> other) =>
+        from facts in first.Zip(other).Index()
+        where facts.Item.First != facts.Item.Second
+        from position in RandomIds.FindChangedNumbers(facts.Item.First, facts.Item.Second)
+        select (facts.Index, position);
+
+    private static InvalidOperationException WentDifferently(string one, string other) =>
+        KeepsState($"The same run went differently: first “{one}”, and then “{other}”.");
 
     private static string? DescribeIfNobodyIsServed(Simulation sim)
     {

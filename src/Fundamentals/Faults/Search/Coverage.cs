@@ -8,19 +8,18 @@ internal sealed class Coverage(bool keepsEndings)
     private readonly HashSet<string> _waiters = [];
     private readonly HashSet<string> _servedClients = [];
     private readonly HashSet<string> _participants = [];
+    private readonly HashSet<string> _wiped = [];
     private readonly int[] _faultCounts = new int[Enum.GetValues<FaultKind>().Length];
 
     public TimeSpan LongestFault { get; private set; }
 
     public TimeSpan LargestSkew { get; private set; }
 
-    public bool HasWipedStateMachines { get; private set; }
+    /// <summary>Gets the longest delay of a message that came in the <see cref="FarFuture"/>, or zero.</summary>
+    public TimeSpan LatestMessage { get; private set; }
 
     /// <summary>Gets how many runs had each exception, under a key such as "api throws FormatException".</summary>
     public Dictionary<string, int> Exceptions { get; } = [];
-
-    /// <summary>Gets how many runs each client has ended early. See <see cref="UncaughtErrors"/>.</summary>
-    public Dictionary<string, int> RunsCutShort { get; } = [];
 
     /// <summary>Gets a doubt for each source of real timers.</summary>
     public SortedSet<string> RealTimers { get; } = new(StringComparer.Ordinal);
@@ -37,33 +36,30 @@ internal sealed class Coverage(bool keepsEndings)
     /// <summary>Says whether a service has ever done more than respond at once.</summary>
     public bool HasWaited(string service) => _waiters.Contains(service);
 
+    /// <summary>Says whether a node has restarted after a crash that was told to lose its memory.</summary>
+    public bool HasWiped(string node) => _wiped.Contains(node);
+
     public bool HasServed(string client) => _servedClients.Contains(client);
 
     /// <summary>Says whether a service has ever had a job, or sent or received a message.</summary>
     public bool HasTakenPart(string service) => _participants.Contains(service);
 
-    public void Add(Trial trial)
+    public void Add(Trial trial, bool isVeryLate)
     {
         var sim = trial.Simulation;
         foreach (var scheduled in trial.Schedule.Faults)
         {
             if (HasBegun(scheduled, sim))
-                AddFault(scheduled);
+                AddFault(scheduled, sim.Now, isVeryLate);
         }
 
         foreach (var node in sim.Nodes)
             AddNode(node, sim.Trace);
         RealTimers.UnionWith(sim.Guard.RealTimers);
-        if (trial.CutShortBy is { } client)
-        {
-            RunsCutShort[client] = RunsCutShort.GetValueOrDefault(client) + 1;
-            return;
-        }
-
         AddClients(sim.Clients);
         if (keepsEndings)
             Endings.Add(sim);
-        if (trial.GoalWait?.Length > (SlowestRecovery?.GoalWait?.Length ?? TimeSpan.MinValue))
+        if (!isVeryLate && trial.GoalWait?.Length > (SlowestRecovery?.GoalWait?.Length ?? TimeSpan.MinValue))
             SlowestRecovery = trial;
     }
 
@@ -74,12 +70,15 @@ internal sealed class Coverage(bool keepsEndings)
     private static bool HasMessages(string node, Trace trace) =>
         trace.Events.Any(happened => happened.Message is not null && happened.Node == node);
 
-    private void AddFault(ScheduledFault scheduled)
+    private void AddFault(ScheduledFault scheduled, TimeSpan runEnd, bool isVeryLate)
     {
         var fault = scheduled.Fault;
         _faultCounts[(int)fault.Kind]++;
-        HasWipedStateMachines |= fault.LoseMemory;
-        if (fault.Kind is FaultKind.Skew)
+        if (fault.LoseMemory && scheduled.At + scheduled.For <= runEnd)
+            _wiped.Add(fault.Nodes[0]);
+        if (isVeryLate)
+            LatestMessage = TimeScale.Max(LatestMessage, scheduled.Length);
+        else if (fault.Kind is FaultKind.Skew)
             LargestSkew = TimeScale.Max(LargestSkew, fault.Offset.Duration());
         else if (fault.Kind is not FaultKind.LateStart)
             LongestFault = TimeScale.Max(LongestFault, scheduled.Length);

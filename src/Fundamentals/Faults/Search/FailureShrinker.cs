@@ -5,12 +5,13 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
 {
     private const int MaxRuns = 500;
 
-    // 10 ms, 20 ms and so on up to 90 ms, then 100 ms, 200 ms and so on.
+    // 10 ms, 20 ms and so on up to 90 ms, then 100 ms, 200 ms and so on, and in the end hours and days.
     private static readonly TimeSpan[] RoundLengths =
     [
         .. from power in Enumerable.Range(1, 6)
            from digit in Enumerable.Range(1, 9)
            select (digit * Math.Pow(10, power)).Milliseconds,
+        .. from hours in (int[])[3, 6, 12, 25, 48, 96, 192, 360] select hours.Hours,
     ];
 
     private static readonly int[] RoundUnitsMs = [1000, 100, 10, 1];

@@ -12,8 +12,11 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
     // A loop that retries without a delay would otherwise make millions of calls.
     private const int MaxRefusals = 200;
 
-    /// <summary>Lists every kind of fault, with delays and pauses of the given lengths.</summary>
-    public List<ScheduledFault> For(Target target, TimeSpan[] lengths) => For(target, lengths, scale.Outage);
+    private readonly TimeSpan[] _singleLengths = [.. new[] { scale.Brief, scale.Outage, scale.Longest }.Distinct()];
+
+    /// <summary>Lists every kind of fault, with brief, long and very long delays and pauses.</summary>
+    public IEnumerable<ScheduledFault> SinglesFor(Target target) =>
+        For(target, _singleLengths, scale.Outage).Concat(OtherStatuses(target, scale.Outage));
 
     /// <summary>Lists every kind of fault, all with the same length.</summary>
     public List<ScheduledFault> For(Target target, TimeSpan length) => For(target, [length], length);
@@ -40,32 +43,6 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
             return [];
         var errors = message.IsResponse ? ErrorsAfterEffect(message) : Refusals(message);
         return errors.Select(error => new ScheduledFault(error, TimeSpan.Zero));
-    }
-
-    /// <summary>
-    /// Fails an HTTP call with the statuses that <see cref="Errors"/> leaves out. Most code treats them like the
-    /// others, so they're only worth trying alone.
-    /// </summary>
-    public IEnumerable<ScheduledFault> OtherStatuses(Target message, TimeSpan period)
-    {
-        if (!runs.Allows(FaultKind.Error) || !CanFail(message) || !IsHttp(message))
-            yield break;
-        var (_, from, to, name) = message.Series;
-
-        // Neither of these says whether the request took effect.
-        foreach (var status in (int[])[InternalServerError, GatewayTimeout])
-        {
-            var error = message.IsResponse
-                ? Fault.FailResponse(from, to, name, message.Number, status)
-                : Fault.RefuseRequest(from, to, name, message.Number, status);
-            yield return new(error, TimeSpan.Zero);
-        }
-
-        if (message.IsResponse)
-            yield break;
-        yield return new(Fault.RefuseRequest(from, to, name, message.Number, TooManyRequests), TimeSpan.Zero);
-        if (!message.IsRepeat)
-            yield return new(Fault.Refuse(to, TooManyRequests, MaxRefusals), message.At, period);
     }
 
     /// <summary>Refuses a request and its retries, along with every other call to that node.</summary>
@@ -101,6 +78,29 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
     }
 
     private static bool IsHttp(Target message) => message.Event.Message!.Body is INamedBody;
+
+    // Most code treats these statuses like those of Errors, so they're only worth trying as single faults.
+    private IEnumerable<ScheduledFault> OtherStatuses(Target message, TimeSpan period)
+    {
+        if (!runs.Allows(FaultKind.Error) || !CanFail(message) || !IsHttp(message))
+            yield break;
+        var (_, from, to, name) = message.Series;
+
+        // Neither of these says whether the request took effect.
+        foreach (var status in (int[])[InternalServerError, GatewayTimeout])
+        {
+            var error = message.IsResponse
+                ? Fault.FailResponse(from, to, name, message.Number, status)
+                : Fault.RefuseRequest(from, to, name, message.Number, status);
+            yield return new(error, TimeSpan.Zero);
+        }
+
+        if (message.IsResponse)
+            yield break;
+        yield return new(Fault.RefuseRequest(from, to, name, message.Number, TooManyRequests), TimeSpan.Zero);
+        if (!message.IsRepeat)
+            yield return new(Fault.Refuse(to, TooManyRequests, MaxRefusals), message.At, period);
+    }
 
     private bool CanFail(Target target)
     {

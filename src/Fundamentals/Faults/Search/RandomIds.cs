@@ -27,6 +27,17 @@ internal static class RandomIds
         return masked.ToString();
     }
 
+    /// <summary>Lists the positions at which two texts have different decimal numbers that are as long as a key.</summary>
+    public static IEnumerable<int> FindChangedNumbers(string one, string other) =>
+        from position in Enumerable.Range(0, Math.Min(one.Length, other.Length))
+        where position == 0 || !char.IsAsciiDigit(one[position - 1])
+        let numbers = (One: NumberAt(one, position), Other: NumberAt(other, position))
+        where numbers.One.Length >= ShortestId && numbers.Other.Length >= ShortestId && numbers.One != numbers.Other
+        select position;
+
+    private static string NumberAt(string text, int position) =>
+        string.Concat(text.Skip(position).TakeWhile(char.IsAsciiDigit));
+
     private static bool HasLongGroup(ReadOnlySpan<char> word) =>
         word.Length >= ShortestId && word.ToString().Split('-').Any(group => group.Length >= ShortestId);
 }

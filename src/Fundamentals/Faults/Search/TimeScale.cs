@@ -32,6 +32,9 @@ internal sealed class TimeScale
     /// <summary>Gets the time at which the scenario ends, or null if it ends when its work is done.</summary>
     public TimeSpan? RunLength { get; }
 
+    /// <summary>Gets the run's start, middle and end, because an idle design can change with age.</summary>
+    public TimeSpan[] Milestones => [TimeSpan.Zero, CalmLength / 2, CalmLength];
+
     /// <summary>Gets how long after one fault the next one may strike.</summary>
     public TimeSpan Horizon { get; }
 

@@ -1,35 +1,39 @@
 namespace Fundamentals.Faults;
 
 /// <summary>
-/// Recognizes a run that an injected error has cut short. Any exception in the script of a client that isn't a user
-/// ends the run, and such a script has to expect only timeouts, so that isn't the design's fault.
+/// Lets an error that a search has injected end only the script that didn't catch it, as it does for a user. The script
+/// of any other client has to expect only timeouts, and ending the whole run would leave its rules unjudged.
 /// </summary>
-internal static class UncaughtErrors
+internal sealed class UncaughtErrors(Simulation sim)
 {
-    /// <summary>Returns the client that didn't expect an error, or null if the exception has another cause.</summary>
-    public static string? FindClient(Simulation sim, Exception error)
+    /// <summary>Gets the clients whose scripts have ended in that way.</summary>
+    public List<string> Clients { get; } = [];
+
+    /// <summary>Says whether an injected error caused a script's exception, and if so notes its client.</summary>
+    public bool TryAbsorb(Client client, Exception error)
     {
-        if (sim.Effects.Errors is null)
-            return null;
-        var cause = error is SimulationException { InnerException: { } inner } ? inner : error;
+        if (sim.Effects.Errors is null || sim.IsUser(client.Name) || !sim.Guard.Loop.IsCurrent)
+            return false;
         var arrivals = sim.Trace.Events.Where(happened => happened.Kind is TraceKind.Deliver);
 
         // An error status throws nothing, but a script may stumble over its body straight away.
-        var suspects = cause.IsFailedCall()
+        var suspects = error.IsFailedCall()
             ? arrivals.Where(arrival => arrival.Message!.Body is Refusal || IsErrorStatus(arrival))
             : arrivals.TakeLast(1).Where(arrival => arrival.At == sim.Now && IsErrorStatus(arrival));
-        return suspects.Select(arrival => arrival.Node).LastOrDefault(IsPlainClient);
-
-        bool IsPlainClient(string name) => !sim.IsUser(name) && !sim.Trace.Nodes.Contains(name);
-
-        bool IsErrorStatus(TraceEvent arrival) => arrival.Message!.Body switch
-        {
-            INamedBody reply => reply.IsError,
-            Refusal => RequestOf(arrival.Message, sim.Trace).Body is INamedBody,
-            _ => false,
-        };
+        if (!suspects.Any(arrival => arrival.Node == client.Name))
+            return false;
+        client.IsServed = false;
+        Clients.Add(client.Name);
+        return true;
     }
 
-    private static Message RequestOf(Message response, Trace trace) =>
-        trace.Events.First(happened => happened.Message?.Request == response.Request).Message!;
+    private bool IsErrorStatus(TraceEvent arrival) => arrival.Message!.Body switch
+    {
+        INamedBody reply => reply.IsError,
+        Refusal => RequestOf(arrival.Message).Body is INamedBody,
+        _ => false,
+    };
+
+    private Message RequestOf(Message response) =>
+        sim.Trace.Events.First(happened => happened.Message?.Request == response.Request).Message!;
 }

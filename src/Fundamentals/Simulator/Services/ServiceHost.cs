@@ -55,7 +55,7 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
         BeginStep();
         if (needsStartup)
             RunStartup();
-        for (var i = 0; i < _jobCount; i++)
+        for (var i = 0; i < _jobCount && !Node.StopsAtStart; i++)
             Jobs[i].Start();
         EndStep();
     }

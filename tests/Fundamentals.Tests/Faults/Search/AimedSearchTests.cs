@@ -149,8 +149,8 @@ public sealed class AimedSearchTests
             },
             cancellationToken: TestContext.Current.CancellationToken);
 
-        // Seed 0 runs twice, and so does seed 1: as the baseline, and beyond its end.
-        Assert.Equal(4 + expected, calmRuns);
+        // Seed 0 runs twice. Seed 1 runs as the baseline, and three times beyond its end.
+        Assert.Equal(6 + expected, calmRuns);
     }
 
     [Fact]

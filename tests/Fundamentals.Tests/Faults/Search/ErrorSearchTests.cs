@@ -103,29 +103,17 @@ public sealed class ErrorSearchTests
     }
 
     [Fact]
-    public void Run_APlainClientThatCatchesOnlyTimeouts_PassesAndSaysWhatWasCutShort()
-    {
-        var search = Searches.Run(sim =>
-        {
-            sim.Eventually("the run reaches its end", () => sim.Now >= 5.Seconds);
-            sim.AddDurableService("db", db => db.Map("save", () => { }));
-            sim.AddService("api", api => api.Map("buy", () => api.Call("db", "save", Timeout.InfiniteTimeSpan)));
-            sim.AddClient("client", async client =>
-            {
-                try
-                {
-                    await client.Call("api", "buy");
-                }
-                catch (TimeoutException)
-                {
-                    client.Note("gives up");
-                }
-            });
-            sim.RunFor(5.Seconds);
-        });
+    public void Run_APlainClientThatCatchesOnlyTimeouts_Passes() =>
+        Searches.Run(sim => BuyAsPlainClient(sim, refundsTwice: false)).AssertPassed();
 
-        search.AssertPassed();
+    [Fact]
+    public void Run_HarmAfterAPlainClientsUncaughtError_FailsAndNamesTheClient()
+    {
+        var search = Searches.RunWithOnly(sim => BuyAsPlainClient(sim, refundsTwice: true), FaultKind.Error);
+
+        Assert.Contains("refunded twice", search.Failure);
         Assert.Contains("add client with AddUser", $"{search}");
+        Assert.NotNull(search.Replay(sim => BuyAsPlainClient(sim, refundsTwice: true)).Violation);
     }
 
     [Theory]
@@ -179,5 +167,36 @@ public sealed class ErrorSearchTests
         sim.Never("Ann is charged but declined", () => isCharged && ann.Result == "is declined");
         sim.RunFor(10.Seconds);
         return ann;
+    }
+
+    // The refund comes a second after the error has reached the client.
+    private static void BuyAsPlainClient(Simulation sim, bool refundsTwice)
+    {
+        var isRefundDue = false;
+        var refunds = 0;
+        sim.AddDurableService("db", db => db.Map("save", () => { }));
+        sim.AddDurableService("api", api =>
+        {
+            api.Map("buy", async () =>
+            {
+                isRefundDue = true;
+                await api.Call("db", "save");
+                isRefundDue = false;
+            });
+            api.Every(1.Seconds, () => refunds += isRefundDue && (refundsTwice || refunds == 0) ? 1 : 0);
+        });
+        sim.AddClient("client", async client =>
+        {
+            try
+            {
+                await client.Call("api", "buy");
+            }
+            catch (TimeoutException)
+            {
+                client.Note("gives up");
+            }
+        });
+        sim.Never("the order is refunded twice", () => refunds > 1);
+        sim.RunFor(5.Seconds);
     }
 }

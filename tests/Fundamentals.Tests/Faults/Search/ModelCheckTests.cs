@@ -35,6 +35,24 @@ public sealed class ModelCheckTests
         AssertRejects("no state between calls", api => api.Map("buy", () => $"{order} is new: {seen.Add(order)}"));
     }
 
+    [Theory]
+    [InlineData("order ")]
+    [InlineData("id")]
+    public void Run_ACounterOutsideThatIsAsLongAsAKey_Throws(string prefix)
+    {
+        var number = 10_000_000;
+
+        AssertRejects("no state between calls", api => api.Map("buy", () => $"{prefix}{++number}"));
+    }
+
+    [Fact]
+    public void Run_KeysThatHappenToHaveNoLetter_AreNotTakenForACounter()
+    {
+        var keys = new Queue<string>(["40218867", "93310452"]);
+
+        Assert.Null(SearchShop(api => api.Map("buy", () => keys.TryDequeue(out var key) ? key : "7c9e6679")).Failure);
+    }
+
     [Fact]
     public void Run_AGuidInAMessage_IsNotTakenForState() =>
         Assert.Null(SearchShop(api => api.Map("buy", Guid.NewGuid)).Failure);

@@ -1,4 +1,5 @@
 using Fundamentals.Faults;
+using Fundamentals.Replication;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Tests.Faults.Search;
@@ -8,6 +9,16 @@ public sealed class PermanentFaultTests
     private static readonly FaultKind[] Outages =
         [FaultKind.Crash, FaultKind.Partition, FaultKind.PartitionOneWay, FaultKind.Isolate];
 
+    public enum Flaw
+    {
+        None,
+        ForgetsItsRole,
+        GivesUpAfterAnError,
+        HasAPassThatExpires,
+        IsSlow,
+        Flaps,
+    }
+
     [Fact]
     public void Run_AStandbyThatNeverTakesOver_PassesButNamesThePrimary()
     {
@@ -15,7 +26,6 @@ public sealed class PermanentFaultTests
 
         search.AssertPassed();
         Assert.Contains("If db or primary stays down, “the job is done” stays false.", $"{search}");
-        Assert.Contains("sim.MustSurvive(Fault.Crash(\"primary\"))", $"{search}");
     }
 
     [Fact]
@@ -77,7 +87,7 @@ public sealed class PermanentFaultTests
         var search = Search(sim => RequireFailover(sim, takesOver: true));
 
         search.AssertPassed();
-        Assert.Contains("still works if primary stays down", $"{search}");
+        Assert.Equal("The goal “the job is done” is met even if primary stays down.", $"{search}".Split('\n')[1]);
     }
 
     [Fact]
@@ -105,7 +115,7 @@ public sealed class PermanentFaultTests
             sim.AddService("cache", cache =>
             {
                 string[] rows = [];
-                cache.Every(1.Seconds, async () => rows = [await cache.Call<string>("db", "read")]);
+                cache.Every(1.Seconds, async () => rows = await TryCall(cache, "db", "read") ? ["row"] : []);
                 cache.Show(() => rows);
             });
 
@@ -176,6 +186,141 @@ public sealed class PermanentFaultTests
         }
     }
 
+    [Theory]
+    [InlineData(Flaw.ForgetsItsRole, FaultKind.Crash)]
+    [InlineData(Flaw.GivesUpAfterAnError, FaultKind.Error)]
+    public void Run_AFailoverThatOneMoreFaultBreaks_FindsThePair(Flaw flaw, FaultKind second)
+    {
+        var search = Search([FaultKind.Crash, second], sim => KeepWorking(sim, flaw));
+
+        Assert.Equal([FaultKind.Crash, second], search.Kinds());
+        Assert.Equal([true, false], search.Schedule.Faults.Select(fault => fault.NeverEnds));
+    }
+
+    [Fact]
+    public void Run_AFailoverThatWorksOnlyWhileYoung_CrashesThePrimaryLater()
+    {
+        var search = Search(sim => KeepWorking(sim, Flaw.HasAPassThatExpires));
+
+        Assert.True(Assert.Single(search.Schedule.Faults).At >= 10.Seconds);
+    }
+
+    [Fact]
+    public void Run_ASoundFailover_SurvivesThePairs() =>
+        Search([FaultKind.Crash, FaultKind.Error], sim => KeepWorking(sim, Flaw.None)).AssertPassed();
+
+    [Fact]
+    public void Run_ACopyThatIsLateWhenTheRequiredCrashComes_FailsHoweverLongTheUserWaits()
+    {
+        var search = Search([FaultKind.Crash, FaultKind.Delay], sim =>
+        {
+            var isCopied = false;
+            var isStale = false;
+            sim.AddDurableService("primary", primary =>
+            {
+                primary.Map("write", () => primary.Send("replica", "copy"));
+                primary.Map("read", () => true);
+            });
+            sim.AddDurableService("replica", replica =>
+            {
+                replica.Map("copy", () => { isCopied = true; });
+                replica.Map("read", () => isCopied);
+            });
+            sim.AddUser("Ann", async ann =>
+            {
+                await ann.Call("primary", "write");
+                await ann.Delay(1.Seconds);
+                try
+                {
+                    await ann.Call("primary", "read", 5.Minutes);
+                }
+                catch (TimeoutException)
+                {
+                    isStale = !await ann.Call<bool>("replica", "read");
+                }
+            });
+            sim.Never("Ann misses her write", () => isStale);
+            sim.MustSurvive(Fault.Crash("primary"));
+            sim.RunFor(10.Seconds);
+        });
+
+        Assert.Equal([FaultKind.Delay, FaultKind.Crash], search.Kinds());
+    }
+
+    [Fact]
+    public void Run_ANodeWhoseFirstStepIsItsOnlyJob_IsCrashedBeforeThatStep()
+    {
+        var search = Search(sim =>
+        {
+            sim.AddDurableService("deployer", deployer =>
+            {
+                var hasDeployed = false;
+                deployer.OnStart(() => { hasDeployed = true; });
+                deployer.Show(() => hasDeployed);
+            });
+            sim.Eventually("it's deployed", () => sim.StateOf<bool>("deployer"));
+            sim.MustSurvive(Fault.Crash("deployer"));
+            sim.RunFor(10.Seconds);
+        });
+
+        Assert.Equal(TimeSpan.Zero, Assert.Single(search.Schedule.Faults).At);
+    }
+
+    [Fact]
+    public void Run_AGoalThatHoldsBecauseNobodyIsServed_SaysSoAndMarksTheDeadNode()
+    {
+        var search = Search(sim =>
+        {
+            sim.AddDurableService("api", api =>
+            {
+                api.Map("buy", () => { });
+                api.Show(() => "open");
+            });
+            sim.AddUser("Ida", ida => ida.Call("api", "buy"));
+            sim.Eventually("time passes", () => sim.Now > 1.Seconds);
+            sim.MustSurvive(Fault.Crash("api"));
+            sim.RunFor(10.Seconds);
+        });
+
+        Assert.Contains("but Ida got no answer", $"{search}");
+        Assert.Contains("api (down) shows “open”", $"{search}");
+    }
+
+    [Fact]
+    public void Run_AWipeOfANodeThatNeverRestarts_IsNotReported()
+    {
+        var search = Search(sim =>
+        {
+            sim.AddNodes(["a", "b", "c"], peers => new QuorumReplica(peers, new QuorumOptions()));
+            sim.AddUser("Ann", ann => ann.Call("b", new WriteRequest("key", "value")));
+            sim.MustSurvive(Fault.Crash("a", loseMemory: true));
+            sim.RunFor(2.Seconds);
+        });
+
+        Assert.Contains("kept the memory of a, b and c", $"{search}");
+    }
+
+    [Fact]
+    public void Run_ANodeThatIsNeededOnlyForAWhile_SaysUntilWhen() =>
+        Assert.Contains("began at 4.001 s or later did no harm", $"{Search(sim => FailOver(sim, takesOver: false))}");
+
+    [Fact]
+    public void Run_ASlowFailover_IsNotTakenForNone()
+    {
+        var search = Search(sim => KeepWorking(sim, Flaw.IsSlow, mustSurvive: false));
+
+        Assert.Contains("If primary stays down, “work goes on” is met only by", $"{search}");
+    }
+
+    [Fact]
+    public void Run_AFailoverThatKeepsFallingBack_IsADoubtAndClaimsNoGoal()
+    {
+        var search = Search(sim => KeepWorking(sim, Flaw.Flaps));
+
+        Assert.Contains("the part that has failed", Assert.Single(search.Doubts));
+        Assert.DoesNotContain("is met even if", $"{search}");
+    }
+
     [Fact]
     public void MustSurvive_WithoutAGoal_IsADoubt()
     {
@@ -236,6 +381,41 @@ public sealed class PermanentFaultTests
         }));
         sim.Eventually("the job is done", () => isDone);
         sim.RunFor(10.Seconds);
+    }
+
+    private static void KeepWorking(Simulation sim, Flaw flaw, bool mustSurvive = true)
+    {
+        var lastWork = -1.Hours;
+        sim.AddDurableService("db", db => db.Map("work", () => { lastWork = sim.Now; }));
+        sim.AddService("primary", primary =>
+        {
+            primary.Map("ping", () => "pong");
+            primary.Every(1.Seconds, () => primary.Call("db", "work"));
+        });
+        sim.AddService("standby", standby =>
+        {
+            var mayTakeOver = flaw is not Flaw.ForgetsItsRole || sim.Now == TimeSpan.Zero;
+            var misses = 0;
+            standby.Every(1.Seconds, async () =>
+            {
+                var isPrimaryUp = await TryCall(standby, "primary", "ping");
+                misses = isPrimaryUp ? 0 : misses + 1;
+                if (isPrimaryUp)
+                    mayTakeOver = flaw is not Flaw.HasAPassThatExpires || sim.Now < 8.Seconds;
+                var isDue = flaw switch
+                {
+                    Flaw.IsSlow => misses > 60,
+                    Flaw.Flaps => misses % 8 == 1,
+                    _ => misses > 0,
+                };
+                if (mayTakeOver && isDue && !await TryCall(standby, "db", "work"))
+                    mayTakeOver = flaw is not Flaw.GivesUpAfterAnError;
+            });
+        });
+        if (mustSurvive)
+            sim.MustSurvive(Fault.Crash("primary"));
+        sim.Eventually("work goes on", () => sim.Now - lastWork < 3.Seconds);
+        sim.RunFor(20.Seconds);
     }
 
     private static async Task<bool> TryCall(Service app, string to, string request)

@@ -57,7 +57,7 @@ public sealed class VerdictTests
             sim.RunFor(5.Seconds);
         });
 
-        Assert.Matches(@"\n  db shows .*“signed out” in \d+ runs", $"{search}");
+        Assert.Matches(@"\n  \d+ runs: .*db shows “signed out”", $"{search}");
     }
 
     [Fact]
@@ -127,7 +127,7 @@ public sealed class VerdictTests
         {
             sim.Never("the mail is sent twice", () => sim.Trace.Nodes.Count > 0 && sim.StateOf<int>("mail") > 1);
             Mail(sim, 100.Seconds, 10.Seconds, enough: null);
-        }, FaultKind.Duplicate);
+        }, FaultKind.Duplicate, FaultKind.Delay);
 
         Assert.Matches("queue sends “true” to worker at 101 s.*RunFor", Assert.Single(search.Doubts));
     }

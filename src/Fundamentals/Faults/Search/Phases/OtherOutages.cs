@@ -1,9 +1,23 @@
 namespace Fundamentals.Faults;
 
 /// <summary>A permanent fault that a design doesn't survive.</summary>
-/// <param name="Fault">The fault.</param>
+/// <param name="Outage">The fault, with a start at which it does harm.</param>
 /// <param name="Outcome">What goes wrong, as a clause.</param>
-internal sealed record WeakSpot(Fault Fault, string Outcome);
+/// <param name="MissedGoal">The goal that stays false, or null if something else goes wrong.</param>
+internal sealed record WeakSpot(ScheduledFault Outage, string Outcome, string? MissedGoal)
+{
+    public Fault Fault => Outage.Fault;
+
+    /// <summary>Gets or sets the start from which on the fault did no harm, or null if there is none.</summary>
+    public TimeSpan? HarmlessFrom { get; set; }
+
+    /// <summary>Gets when a much longer run meets its goals after all, or null.</summary>
+    public TimeSpan? MetLateAt { get; init; }
+
+    public bool IsOnlyEarly => HarmlessFrom is not null;
+
+    public bool IsOnlySlow => MetLateAt is not null;
+}
 
 /// <summary>
 /// Leaves each node down and each link cut for good, to find out what a design depends on. Every design depends on
@@ -11,9 +25,9 @@ internal sealed record WeakSpot(Fault Fault, string Outcome);
 /// </summary>
 internal sealed class OtherOutages(AimedSearch search) : Phase(search)
 {
-    private const int StartsPerCrash = 30;
+    private const int StepsPerCrash = 30;
     private const int RunsForCuts = 200;
-    private const int FewestStartsPerCut = 2;
+    private const int FewestStepsPerCut = 2;
 
     private readonly Outages _outages = new(search.Baseline, search.Targets);
 
@@ -21,7 +35,10 @@ internal sealed class OtherOutages(AimedSearch search) : Phase(search)
 
     public List<WeakSpot> WeakSpots { get; } = [];
 
-    protected override int Budget => 600;
+    /// <summary>Gets the users who got no answer in a run that met its goals.</summary>
+    public HashSet<string> Unanswered { get; } = [];
+
+    protected override int Budget => 800;
 
     // A run that waits for its users might never end, and a check doesn't show what a pass depends on.
     private bool Applies =>
@@ -31,38 +48,61 @@ internal sealed class OtherOutages(AimedSearch search) : Phase(search)
     {
         if (!Applies)
             return [];
-        var crashes = _outages.Crashes().Where(IsOptional).Select(crash => TryUntilWeak(crash, StartsPerCrash));
+        var crashes = _outages.Crashes().Where(IsOptional).Select(crash => TryUntilWeak(crash, StepsPerCrash));
         var cuts = _outages.Cuts().Where(IsOptional).ToList();
-        var startsPerCut = Math.Max(FewestStartsPerCut, RunsForCuts / Math.Max(1, cuts.Count));
-        return InTurns(crashes.Concat(cuts.Select(cut => TryUntilWeak(cut, startsPerCut))));
+        var stepsPerCut = Math.Max(FewestStepsPerCut, RunsForCuts / Math.Max(1, cuts.Count));
+        return InTurns(crashes.Concat(cuts.Select(cut => TryUntilWeak(cut, stepsPerCut))));
     }
 
-    private static string DescribeOutcome(Trial failed) => failed switch
+    private static WeakSpot Describe(ScheduledFault outage, Trial failed) => failed switch
     {
-        { IsHarmed: true } => $"“{failed.Simulation.Violation}” happens",
-        { Simulation.Trace.Invariants.GoalNotMetYet: { } goal } => $"“{goal}” stays false",
-        { Error: { } error } => $"the scenario throws {error.GetBaseException().GetType().Name}",
-        _ => "the scenario fails",
+        { IsHarmed: true } => new(outage, $"“{failed.Simulation.Violation}” happens", MissedGoal: null),
+        { Simulation.Trace.Invariants.GoalNotMetYet: { } goal } => new(outage, $"“{goal}” stays false", goal),
+        { Error: { } error } =>
+            new(outage, $"the scenario throws {error.GetBaseException().GetType().Name}", MissedGoal: null),
+        _ => new(outage, "the scenario fails", MissedGoal: null),
     };
 
     private bool IsOptional(Fault fault) =>
         Search.Runs.Allows(fault.Kind) && !Search.Baseline.Assumptions.FaultsToSurvive.Contains(fault);
 
-    private IEnumerable<Trial> TryUntilWeak(Fault fault, int maxStarts)
+    private IEnumerable<Trial> TryUntilWeak(Fault fault, int maxSteps)
     {
-        foreach (var start in AtMost(maxStarts, _outages.StartsOf(fault)))
+        var starts = AtMost(maxSteps, _outages.StepsOf(fault)).Union(Scale.Milestones).Order().ToList();
+        foreach (var start in starts)
         {
             var outage = new ScheduledFault(fault, start);
-            var trial = Search.Runs.TryBeyondDesign(new FaultSchedule(outage) { RunLength = Scale.RunLength });
+            var trial = Try(outage);
             yield return trial;
             if (trial.Failure is null)
+            {
+                Unanswered.UnionWith(_outages.UnansweredIn(trial.Simulation));
                 continue;
+            }
 
             // If a fault that ends does the same harm, that's an ordinary failure.
             if (trial.IsHarmed)
                 yield return Search.Try([outage with { For = Scale.Longest }]);
-            WeakSpots.Add(new WeakSpot(fault, DescribeOutcome(trial)));
+            var spot = Describe(outage, trial);
+            WeakSpots.Add(spot);
+            foreach (var later in FindHarmlessStart(spot, starts.Where(other => other > start)))
+                yield return later;
             yield break;
         }
     }
+
+    // A node may be needed only for a while, such as for one lookup.
+    private IEnumerable<Trial> FindHarmlessStart(WeakSpot spot, IEnumerable<TimeSpan> laterStarts)
+    {
+        foreach (var start in laterStarts.Reverse())
+        {
+            var trial = Try(spot.Outage with { At = start });
+            yield return trial;
+            if (trial.Failure is not null)
+                yield break;
+            spot.HarmlessFrom = start;
+        }
+    }
+
+    private Trial Try(ScheduledFault outage) => Search.Runs.TryBeyondDesign(Search.ScheduleOf(outage));
 }

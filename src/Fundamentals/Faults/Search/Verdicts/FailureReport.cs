@@ -12,8 +12,9 @@ internal static class FailureReport
             Invariant($"Run {runNumber:N0} fails. {shrunk.Failure}"),
             $"It takes {Summarize(shrunk)}",
             .. ListFaults(shrunk),
-            .. shrunk.Schedule.Faults.Select(scheduled => AdviceFor(scheduled, shrunk.Simulation))
-                .OfType<string>().Distinct(),
+            .. shrunk.Schedule.Faults.Select(scheduled => AdviceFor(scheduled, shrunk)).OfType<string>().Distinct(),
+            .. shrunk.Simulation.UncaughtErrors!.Clients.Select(client =>
+                $"{client} didn't catch an error, which ended its script. Catch it, or add {client} with AddUser."),
         ];
         return string.Join('\n', lines);
     }
@@ -65,15 +66,19 @@ internal static class FailureReport
         let permanence = shrunk.Simulation.Assumptions.MustSurvive(scheduled) ? ", for good" : ""
         select $"  {FaultWords.Of(scheduled)}{permanence}.";
 
-    private static string? AdviceFor(ScheduledFault scheduled, Simulation sim) => scheduled.Fault.Kind switch
+    private static string? AdviceFor(ScheduledFault scheduled, Trial shrunk) => scheduled.Fault.Kind switch
     {
         FaultKind.LateStart =>
             $"If such a start can't happen, say so with sim.AssumeFixedStart({Code.Of(scheduled.Fault.Nodes[0])}).",
-        FaultKind.Skew or FaultKind.Drift when sim.Assumptions.MaxClockError is null =>
+        FaultKind.Skew or FaultKind.Drift when shrunk.Simulation.Assumptions.MaxClockError is null =>
             "If the design relies on better clocks, state its bound with sim.AssumeClocksWithin(maxError).",
+        FaultKind.Duplicate when scheduled.Length > shrunk.Schedule.RunLength
+            && IsLongUnlimitedFault(scheduled, shrunk.Simulation) =>
+            "If the design may assume that no request is repeated this late, state its bound with "
+            + "sim.AssumeFaultsLastUpTo(longest).",
         FaultKind.Duplicate => "A proxy's retry, a queue or a double click can repeat a request. "
             + "If nothing in your system does, pass without: [FaultKind.Duplicate].",
-        FaultKind.Delay or FaultKind.Pause when IsLongUnlimitedFault(scheduled, sim) =>
+        FaultKind.Delay or FaultKind.Pause when IsLongUnlimitedFault(scheduled, shrunk.Simulation) =>
             "If the design may assume that no delay or pause lasts this long, state its bound with "
             + "sim.AssumeFaultsLastUpTo(longest).",
         _ => null,

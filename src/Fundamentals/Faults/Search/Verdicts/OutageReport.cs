@@ -1,12 +1,17 @@
 namespace Fundamentals.Faults;
 
 /// <summary>The sentences of a pass that say which permanent faults the design survives.</summary>
-internal sealed class OutageReport(AimedSearch search)
+internal sealed class OutageReport(AimedSearch search, Overtime overtime)
 {
     private const int MaxConditions = 4;
+    private const int MaxGoals = 3;
+    private const int MaxUsers = 4;
 
     private static readonly FaultKind[] Kinds =
         [FaultKind.Crash, FaultKind.Partition, FaultKind.PartitionOneWay, FaultKind.Isolate];
+
+    /// <summary>Gets the sentences about the faults that it doesn't survive.</summary>
+    public List<string> WeakSpotLines => field ??= DescribeWeakSpots();
 
     private Simulation Baseline => search.Baseline;
 
@@ -26,28 +31,40 @@ internal sealed class OutageReport(AimedSearch search)
 
     private bool NeedsEveryNode => Crashes.Count > 1 && Crashes.Count == Baseline.Nodes.Count;
 
-    public IEnumerable<string> Describe()
+    private bool SurvivesAnyOne =>
+        WeakSpots.Count == 0 && search.OtherOutages.RunCount > 0 && Kinds.All(search.Runs.Allows);
+
+    /// <summary>Lists the sentences.</summary>
+    /// <param name="hasDoubts">Whether the search doubts its pass, and so claims nothing about the goals.</param>
+    public IEnumerable<string> Describe(bool hasDoubts)
     {
-        if (Required.Count > 0)
-            yield return $"The design still works if {ListConditions(Required)}.";
-        foreach (var line in DescribeWeakSpots())
+        if (HasGoals && !hasDoubts && (Required.Count > 0 || SurvivesAnyOne))
+            yield return DescribeGoalsMet();
+        foreach (var line in WeakSpotLines)
             yield return line;
-        if (WeakSpots.Count > 0 && Required.Count == 0 && !NeedsEveryNode)
-            yield return Advise();
-        if (WeakSpots.Count > 0 || !HasGoals)
+        if (WeakSpots.Count > 0)
             yield break;
-        if (search.Scale.RunLength is null)
+        if (HasGoals && search.Scale.RunLength is null)
             yield return "No node stayed down for good, because the scenario doesn't end with RunFor.";
-        else if (search.OtherOutages.RunCount > 0 && Kinds.All(search.Runs.Allows))
-            yield return "The goals are met even if any one node stays down or any one link stays cut.";
+        if (!HasGoals && !hasDoubts && search.OtherOutages.RunCount > 0)
+            yield return "To see what stops if a node stays down, state a goal with sim.Eventually.";
     }
 
-    public IEnumerable<string> DescribeWeakSpots()
+    private static string DescribeAlike(IEnumerable<WeakSpot> spots)
     {
-        if (NeedsEveryNode)
-            return ["Every node is needed: the design stops working if any one stays down."];
-        return ChooseTelling().GroupBy(spot => spot.Outcome, spot => spot.Fault)
-            .Select(alike => $"If {ListConditions([.. alike])}, {alike.Key}.");
+        var first = spots.First();
+        var outcome = spots.Max(spot => spot.MetLateAt) is { } late
+            ? $"“{first.MissedGoal}” is met only by {Code.Words(late)}, so the run may be too short"
+            : first.Outcome;
+        return $"If {ListConditions([.. spots.Select(spot => spot.Fault)])}, {outcome}.{DescribeTiming(spots)}";
+    }
+
+    private static string DescribeTiming(IEnumerable<WeakSpot> spots)
+    {
+        if (spots.Max(spot => spot.HarmlessFrom) is not { } harmlessFrom)
+            return "";
+        var rounded = Math.Ceiling(harmlessFrom.TotalMilliseconds).Milliseconds;
+        return $" A fault that began at {Code.ExactWords(rounded)} or later did no harm.";
     }
 
     private static string DescribeCondition(Fault fault) => fault switch
@@ -100,11 +117,46 @@ internal sealed class OutageReport(AimedSearch search)
         return [.. crashes, .. named];
     }
 
-    // A database is the likeliest to be needed on purpose, so it makes the worst example.
-    private string Advise()
+    private string DescribeGoalsMet()
     {
-        var example = ChooseTelling().Select(spot => spot.Fault)
-            .MinBy(fault => IsCrash(fault) && Baseline.Trace.Durable.Contains(fault.Nodes[0]))!;
-        return $"If the design must survive such a fault, say so, as in sim.MustSurvive({example.ToCode()}).";
+        var goals = Baseline.Trace.Invariants!.Goals.Distinct().Select(goal => $"“{goal}”").ToList();
+        var met = goals.Count switch
+        {
+            1 => $"The goal {goals[0]} is met",
+            <= MaxGoals => $"The goals {Sentence.And(goals)} are met",
+            _ => $"All {goals.Count} goals are met",
+        };
+        var unanswered = Baseline.Clients.Select(user => user.Name).Where(IsUnanswered).ToList();
+        var but = unanswered.Count switch
+        {
+            0 => "",
+            <= MaxUsers => $", but {Sentence.And(unanswered)} got no answer in some of those runs",
+            _ => $", but {unanswered.Count} users got no answer in some of those runs",
+        };
+        return $"{met} even if {ListSurvived()}{but}.";
     }
+
+    private bool IsUnanswered(string user) => search.RequiredOutages.Unanswered.Contains(user)
+        || (SurvivesAnyOne && search.OtherOutages.Unanswered.Contains(user));
+
+    private string ListSurvived()
+    {
+        if (!SurvivesAnyOne)
+            return ListConditions(Required);
+        const string AnyOne = "any one node stays down or any one link stays cut";
+        var beyondThose = Required.FindAll(fault => !Kinds.Contains(fault.Kind) || SubjectsOf(fault) is []);
+        return beyondThose.Count == 0 ? AnyOne : $"{AnyOne}, or if {ListConditions(beyondThose)}";
+    }
+
+    private List<string> DescribeWeakSpots()
+    {
+        var spots = ChooseTelling().ConvertAll(spot => spot with { MetLateAt = FindLatePass(spot) });
+        var areAlike = spots.TrueForAll(spot => !spot.IsOnlySlow && spot.IsOnlyEarly == spots[0].IsOnlyEarly);
+        if (NeedsEveryNode && areAlike)
+            return [$"Every node is needed: the design stops working if any one stays down.{DescribeTiming(spots)}"];
+        return [.. spots.GroupBy(spot => (spot.Outcome, spot.IsOnlySlow, spot.IsOnlyEarly)).Select(DescribeAlike)];
+    }
+
+    private TimeSpan? FindLatePass(WeakSpot spot) =>
+        spot.MissedGoal is null ? null : overtime.FindLatePass(seed: 1, new FaultSchedule(spot.Outage));
 }

@@ -13,19 +13,29 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
     private const int LengthAfterFailure = 40;
     private const int MaxEvents = 50_000;
 
+    private static readonly TimeSpan Longest = 24.Hours;
+
     private TimeSpan RunLength => calm.Now;
 
     /// <summary>Says when a run that missed a goal would have met it, or returns null if it wouldn't.</summary>
     public string? ExplainFailure(Trial failed)
     {
-        if (!calm.StoppedOnTime || failed.IsHarmed || failed.Error is not null)
+        if (!calm.StoppedOnTime || failed is not { IsHarmed: false, Error: null, StuckUser: null })
             return null;
-        var longer = Extend(failed.Seed, failed.Schedule, LengthAfterFailure,
-            isDone: sim => Recovery.IsResting(sim)
-                && sim.Trace.Invariants is { HasGoals: true, IsWaitingForGoal: false });
-        return longer is { Failure: null, Simulation: { Now: var end } recovered } && !CalmRun.ServesNobody(recovered)
+        return FindLatePass(failed.Seed, failed.Schedule) is { } end
             ? $"The run may only be too short, because with more time it passes by {Code.Words(end)}. "
                 + "If that's soon enough, make RunFor longer than that, and search again."
+            : null;
+    }
+
+    /// <summary>Returns the time by which a run that missed a goal meets them all, or null if it doesn't.</summary>
+    public TimeSpan? FindLatePass(ulong seed, FaultSchedule schedule)
+    {
+        var longer = Extend(seed, schedule, LengthAfterFailure,
+            isDone: sim => Recovery.IsResting(sim)
+                && sim.Trace.Invariants is { HasGoals: true, IsWaitingForGoal: false });
+        return longer is { Failure: null, Simulation: var recovered } && !CalmRun.ServesNobody(recovered)
+            ? recovered.Now
             : null;
     }
 
@@ -36,7 +46,6 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
             return null;
         var losses = Phase.SampleEvenly(search.Firsts.All.FindAll(first => first.Kind is FaultKind.Loss), MaxLosses);
         var chosen = losses.Select(loss => (Seed: 1UL, Schedule: new FaultSchedule(loss.Scheduled))).ToList();
-        chosen.Insert(0, (1, FaultSchedule.Empty));
         if (runs.Coverage.SlowestRecovery is { } slowest)
             chosen.Add((slowest.Seed, slowest.Schedule));
 
@@ -45,9 +54,25 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
         if (lastMessage?.At > RunLength && runs.Allows(FaultKind.Loss))
             chosen.Add((1, new FaultSchedule(lastMessage.Aim(FaultKind.Loss))));
         var lastVisits = search.Starts.Movable.TakeLast(MaxUsers).Reverse();
-        return chosen.Select(run => FindDoubt(run.Seed, run.Schedule))
+        var failovers = search.RequiredOutages.Faults.Select(fault => new ScheduledFault(fault, RunLength / 2));
+        return FindDoubt(seed: 1, FaultSchedule.Empty) ?? failovers.Select(FindFlapping)
+            .Concat(chosen.Select(run => FindDoubt(run.Seed, run.Schedule)))
             .Concat(lastVisits.Select(visit => FindLateExpiry(visit, search.Starts)))
             .FirstOrDefault(doubt => doubt is not null);
+    }
+
+    private static string? FindRelapse(Simulation sim) =>
+        Recovery.IsResting(sim) && sim.Network.IsIdle ? sim.Trace.Invariants?.UnmetGoal : null;
+
+    // A goal needs to be true only for a moment, so a failover that keeps falling back would pass.
+    private string? FindFlapping(ScheduledFault outage)
+    {
+        var schedule = new FaultSchedule(outage);
+        var longer = Extend(seed: 1, schedule, LengthAfterPass, isDone: sim => FindRelapse(sim) is not null);
+        if (longer is not { Error: null, Simulation: var extended } || FindRelapse(extended) is not { } goal)
+            return null;
+        return $"“{goal}” never settles. {FailureReport.DescribeWhen(schedule)} that never ends, it's met, but false "
+            + $"again at {Code.Words(extended.Now)}. Check that the design doesn't go back to the part that has failed.";
     }
 
     // An expiry that is checked only on a read shows only if a user comes after it.
@@ -71,7 +96,7 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
         var longer = Extend(seed, schedule, LengthAfterPass, isDone: sim =>
         {
             usualEnd ??= sim.Now;
-            relapsed = Recovery.IsResting(sim) && sim.Network.IsIdle ? sim.Trace.Invariants?.UnmetGoal : null;
+            relapsed = FindRelapse(sim);
             return relapsed is not null;
         });
         if (longer is not { Error: null, Simulation: var extended } || usualEnd is null)
@@ -114,17 +139,6 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
     private Trial? Extend(ulong seed, FaultSchedule schedule, int length, Func<Simulation, bool> isDone)
     {
         var events = Math.Min(length * calm.EventCount, MaxEvents);
-        var faults = new FaultSchedule(schedule.Faults) { IgnoredRules = schedule.IgnoredRules };
-        try
-        {
-            var trial = runs.Run(seed, faults, sim =>
-                sim.Recovery = new Recovery(sim, RunLength) { Overtime = (events, () => isDone(sim)) });
-            return trial.CutShortBy is null ? trial : null;
-        }
-        catch (SimulationException)
-        {
-            // The model may be incomplete beyond its end.
-            return null;
-        }
+        return runs.RunOn(seed, schedule, RunLength, new ExtraTime(Longest, events, isDone));
     }
 }

@@ -5,11 +5,12 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
 {
     private Coverage Coverage => runs.Coverage;
 
-    public string OfAimed(AimedSearch search)
+    public string OfAimed(AimedSearch search, OutageReport outages)
     {
         var lead = Lead(Invariant($"in {runs.Count:N0} runs."));
-        var outages = new OutageReport(search).Describe();
-        return string.Join('\n', [lead, .. outages, .. Gaps(), .. DescribePhases(search), .. Limits()]);
+        var availability = outages.Describe(hasDoubts: doubts.Count > 0);
+        var endings = Coverage.Endings.Describe();
+        return string.Join('\n', [lead, .. availability, .. endings, .. Gaps(), .. DescribePhases(search), .. Limits()]);
     }
 
     /// <summary>Lists what the pass leaves untested.</summary>
@@ -21,7 +22,8 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
         if (options.HealAtEnd && options.MaxFaultDuration >= options.Duration)
             extent += $" HealAtEnd cut every fault short at {Code.Words(options.Start + options.Duration)}.";
         string[] unreached = runs.Handlers.DescribeUnreached() is { } handlers ? [handlers] : [];
-        return string.Join('\n', [Lead(extent), .. unreached, .. Limits(), DescribeKinds(exercised)]);
+        var endings = Coverage.Endings.Describe();
+        return string.Join('\n', [Lead(extent), .. endings, .. unreached, .. Limits(), DescribeKinds(exercised)]);
     }
 
     public static string DescribeKinds(IReadOnlyDictionary<FaultKind, int> exercised)
@@ -36,7 +38,7 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
     {
         var verdict = doubts.Count == 0 ? $"No failure {extent}" : $"Nothing else went wrong {extent}";
         var lines = doubts.Select(doubt => $"Doubt: {doubt}");
-        return string.Join('\n', [.. lines, verdict, .. Coverage.Endings.Describe()]);
+        return string.Join('\n', [.. lines, verdict]);
     }
 
     private static string[] DescribePhases(AimedSearch search)
@@ -59,11 +61,6 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
         var leftOut = Enum.GetValues<FaultKind>().Where(kind => !runs.Allows(kind)).ToList();
         if (leftOut.Count > 0)
             yield return $"Never exercised: {string.Join(", ", leftOut)}.";
-        foreach (var (client, runCount) in Coverage.RunsCutShort)
-        {
-            yield return Invariant($"{client} didn't catch an error, which cut {runCount:N0} of the runs short. ")
-                + $"To judge those to their end, add {client} with AddUser.";
-        }
     }
 
     private string DescribeLongestFault()
@@ -71,7 +68,10 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
         var readsWrongClocks = runs.Allows(FaultKind.Skew) && calm.Trace.Nodes.Any(Coverage.HasReadClock);
         var clocks = readsWrongClocks ? $" Clocks were up to {Code.Words(Coverage.LargestSkew)} off." : "";
         var longest = Code.Words(Coverage.LongestFault);
-        return $"Temporary faults lasted up to {longest}, so a longer timeout or lease is untested.{clocks}";
+        var untested = Coverage.LatestMessage == TimeSpan.Zero
+            ? "timeout or lease is untested."
+            : $"lease is untested. Some messages were up to {FaultWords.Duration(Coverage.LatestMessage)} late.";
+        return $"Temporary faults lasted up to {longest}, so a longer {untested}{clocks}";
     }
 
     private IEnumerable<string> Limits()
@@ -91,5 +91,5 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
     }
 
     private bool IsWiped(Node node) =>
-        node.Service is { } service ? !service.IsDurable : Coverage.HasWipedStateMachines;
+        node.Service is { } service ? !service.IsDurable : Coverage.HasWiped(node.Name);
 }

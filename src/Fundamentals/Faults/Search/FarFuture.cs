@@ -1,0 +1,64 @@
+namespace Fundamentals.Faults;
+
+/// <summary>
+/// Makes a message as late as a run can afford. Idle time costs nothing, so that's weeks in a design that comes to
+/// rest, and a few thousand events in one that polls.
+/// </summary>
+internal sealed class FarFuture(AimedSearch search)
+{
+    /// <summary>Outlasts a retention of two weeks, but doesn't overflow a model's int of milliseconds.</summary>
+    public static readonly TimeSpan Farthest = TimeSpan.FromDays(20);
+
+    private const int ExtraEvents = 4_000;
+    private const int UsualRunsPerLongRun = 4;
+
+    private TimeSpan? _calmReach;
+
+    private TimeSpan CalmReach => _calmReach ??= FindCalmReach();
+
+    /// <summary>Returns how many events a run may take in all, if it goes on long after the scenario's end.</summary>
+    public static long MaxEventsFor(Simulation baseline) => (UsualRunsPerLongRun * baseline.EventCount) + ExtraEvents;
+
+    /// <summary>Runs a very long delay or a very late duplicate, or returns null if it can't afford one.</summary>
+    public Trial? TryVeryLate(Target message, FaultKind kind, params ScheduledFault[] others)
+    {
+        if (CalmReach <= search.Scale.Longest)
+            return null;
+
+        // Until it arrives, a late message is a lost one, and the retries can make the design busier.
+        var reach = kind is FaultKind.Delay ? ReachWith([message.Aim(FaultKind.Loss), .. others]) : CalmReach;
+        var length = Math.Floor(TimeScale.Min(reach, CalmReach).TotalSeconds).Seconds;
+        return length > search.Scale.Longest
+            ? search.Runs.Try(seed: 1, search.ScheduleOf([message.Aim(kind, length), .. others]), isVeryLate: true)
+            : null;
+    }
+
+    private TimeSpan FindCalmReach()
+    {
+        if (search.Scale.RunLength is null || search.Baseline.Assumptions.LongestFault is not null)
+            return TimeSpan.Zero;
+
+        // So busy a design couldn't get much further than with an ordinary delay.
+        if (search.Baseline.EventCount > ExtraEvents)
+            return TimeSpan.Zero;
+
+        // If the model fails in that much time even without a fault, a late message wouldn't be to blame.
+        var reach = ReachWith([]);
+        var calm = search.Runs.RunBeyondEnd(seed: 1, search.ScheduleOf(), sim => sim.Effects.PostponeCalm(reach));
+        return calm is { Failure: null } ? reach : TimeSpan.Zero;
+    }
+
+    private TimeSpan ReachWith(ScheduledFault[] faults)
+    {
+        var maxEvents = MaxEventsFor(search.Baseline);
+        var overtime = new ExtraTime(Farthest, maxEvents, IsDone: sim => sim.EventCount >= maxEvents);
+        var probe = search.Runs.RunOn(seed: 1, new FaultSchedule(faults), search.Scale.CalmLength, overtime);
+        if (probe?.Simulation is not { } extended)
+            return TimeSpan.Zero;
+
+        // An exception has ended the run, and it takes a longer delay to get that far.
+        if (probe.Error is not null)
+            return extended.Now;
+        return extended.EventCount >= maxEvents ? TimeScale.Min(extended.Now, Farthest) : Farthest;
+    }
+}
