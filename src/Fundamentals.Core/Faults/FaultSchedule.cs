@@ -49,7 +49,7 @@ public sealed class FaultSchedule
     /// this time goes on until every fault has been over for half as long, and then for up to as long again while a
     /// goal of <c>Simulation.Eventually</c> is false. Default: null, which never lengthens a run.
     /// </summary>
-    /// <remarks>With a run length, the scenario's own Heal, Restart or EndAll can't end a fault that has no end.</remarks>
+    /// <remarks>With a run length, the scenario's own Heal, Restart or EndAll can't end an endless fault.</remarks>
     public TimeSpan? RunLength { get; init; }
 
     /// <summary>

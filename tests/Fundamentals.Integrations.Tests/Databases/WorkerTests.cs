@@ -18,11 +18,13 @@ public sealed class WorkerTests
     public void Transaction_AsyncVoidThatTheCompilerCannotSee_IsRefusedBeforeItBegins()
     {
         using var worker = Worker.Start(Account);
+#pragma warning disable MA0147 // This is the mistake under test.
         Action pay = async () =>
         {
             worker.Execute($"UPDATE account SET balance = 0");
             await Task.CompletedTask;
         };
+#pragma warning restore MA0147
 
         Assert.Throws<ArgumentException>("steps", () => worker.Transaction(pay));
         Assert.Equal(100, Balance(worker));

@@ -8,8 +8,12 @@ public sealed class FaultSearchTests
     private static readonly NemesisOptions Crashes = new() { Kinds = [FaultKind.Crash], LoseMemory = 1 };
 
     [Fact]
-    public void Run_AsyncScenario_IsRefused() => Assert.Throws<ArgumentException>(
-        "scenario", () => FaultSearch.Run(async sim => await Task.CompletedTask));
+    public void Run_AsyncScenario_IsRefused()
+    {
+#pragma warning disable MA0147 // This is the mistake under test.
+        Assert.Throws<ArgumentException>("scenario", () => FaultSearch.Run(async sim => await Task.CompletedTask));
+#pragma warning restore MA0147
+    }
 
     [Fact]
     public void Run_APrimaryAndBackupThatForget_FindsOneCrashWhoseScheduleReplaysTheFailure()

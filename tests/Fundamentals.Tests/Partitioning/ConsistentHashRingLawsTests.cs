@@ -78,7 +78,8 @@ public sealed class ConsistentHashRingLawsTests
     [Fact]
     public void Weighted_WeightTooSmallForOnePoint_IsRefused()
     {
-        var error = Assert.Throws<ArgumentOutOfRangeException>(() => ConsistentHashRing.Weighted(("a", 0.001), ("b", 0.009)));
+        var error = Assert.Throws<ArgumentOutOfRangeException>(
+            () => ConsistentHashRing.Weighted(("a", 0.001), ("b", 0.009)));
 
         Assert.Contains("'a' 0 points", error.Message);
     }

@@ -64,6 +64,8 @@ public sealed class ForeverTests
         _sim.RunFor(1.Seconds);
 
         Assert.Throws<ArgumentOutOfRangeException>("duration", () => _sim.RunFor(Never));
+        Assert.Throws<ArgumentOutOfRangeException>("longest", () => _sim.AssumeFaultsLastUpTo(Never));
+        Assert.Throws<ArgumentOutOfRangeException>("maxError", () => _sim.AssumeClocksWithin(Never));
         Assert.Throws<ArgumentOutOfRangeException>("offset", () => Fault.Skew("api", Never));
     }
 

@@ -12,10 +12,12 @@ public sealed record QuorumOptions
     /// <summary>
     /// Gets settings that make the store linearizable: a write queries a read quorum before choosing its version, and a
     /// read writes its result back before responding. Both rules are required. While they are on, a replica refuses any
-    /// change to these settings that would break linearizability.
+    /// change that would break linearizability, such as raising N without R and W, which are 2.
     /// </summary>
     public static QuorumOptions Linearizable { get; } = new()
     {
+        ReadQuorum = 2,
+        WriteQuorum = 2,
         ConflictResolution = ConflictRule.LamportClock,
         VersionFromQuorum = true,
         ReadRepair = ReadRepair.Blocking,
@@ -107,9 +109,9 @@ public sealed record QuorumOptions
             !options.VersionFromQuorum || options.ConflictResolution is ConflictRule.LamportClock or ConflictRule.HybridLogicalClock,
             "VersionFromQuorum requires ConflictResolution to be LamportClock or HybridLogicalClock",
             options);
-        var triesOtherNodes = nodes > n && (options.SloppyQuorum || options.ConflictResolution is ConflictRule.Siblings);
+        var triesOtherNodes = options.SloppyQuorum || options.ConflictResolution is ConflictRule.Siblings;
         Require.That(
-            !triesOtherNodes || options.StandInAfter < options.Timeout,
+            !triesOtherNodes || nodes == n || options.StandInAfter < options.Timeout,
             "StandInAfter must be less than Timeout, or a request fails before it tries another node",
             options);
         if (options is { IsFromLinearizable: true, VersionFromQuorum: true, ReadRepair: ReadRepair.Blocking })
@@ -119,12 +121,14 @@ public sealed record QuorumOptions
 
     private void RequireLinearizable(int nodes)
     {
-        Forbid(ReadQuorum + WriteQuorum <= ReplicationFactor, "R + W ≤ N, because a read can miss a write");
+        Forbid(ReadQuorum + WriteQuorum <= ReplicationFactor, "R + W ≤ N, so raise ReadQuorum or WriteQuorum");
         Forbid(SloppyQuorum && nodes > ReplicationFactor, "SloppyQuorum, because VersionFromQuorum can miss a write");
         Forbid(PurgesTombstones, "TombstonesKeptFor, because a deleted value can come back");
 
         void Forbid(bool isSet, string setting) => Require.That(
-            !isSet, $"Linearizable doesn't hold with {setting}. For a weaker store, start from new QuorumOptions()", this);
+            !isSet,
+            $"Linearizable doesn't hold with {setting}. For a weaker store, start from new QuorumOptions()",
+            this);
     }
 }
 

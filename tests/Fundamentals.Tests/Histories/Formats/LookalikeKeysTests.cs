@@ -32,7 +32,7 @@ public sealed class LookalikeKeysTests
     [InlineData("true", "\"true\"", true)]
     [InlineData("1", "1.0", false)]
     [InlineData("\"1\"", "\"1\"", false)]
-    public void Parse_WriteToOneKeyAndEmptyReadOfAnother_IsValidOnlyIfTheyDiffer(string first, string second, bool differ)
+    public void Parse_WriteAndThenEmptyRead_IsValidOnlyIfTheKeysDiffer(string first, string second, bool differ)
     {
         foreach (var format in new[] { Json, Edn, Independent })
         {

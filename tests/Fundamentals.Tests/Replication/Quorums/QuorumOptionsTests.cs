@@ -9,6 +9,7 @@ public sealed class QuorumOptionsTests
 
     public static TheoryData<QuorumOptions, string> BrokenPromises => new()
     {
+        { QuorumOptions.Linearizable with { ReplicationFactor = 5 }, "with R + W ≤ N" },
         { QuorumOptions.Linearizable with { ReadQuorum = 1 }, "with R + W ≤ N" },
         { QuorumOptions.Linearizable with { SloppyQuorum = true }, "with SloppyQuorum" },
         { QuorumOptions.Linearizable with { TombstonesKeptFor = 1.Hours }, "with TombstonesKeptFor" },
@@ -41,7 +42,12 @@ public sealed class QuorumOptionsTests
     [InlineData(ConflictRule.Siblings, false)]
     public void SloppyQuorum_EveryOwnerIsCutOff_AcceptsWritesAndHandsThemOver(ConflictRule rule, bool queriesFirst)
     {
-        var options = new QuorumOptions { SloppyQuorum = true, ConflictResolution = rule, VersionFromQuorum = queriesFirst };
+        var options = new QuorumOptions
+        {
+            SloppyQuorum = true,
+            ConflictResolution = rule,
+            VersionFromQuorum = queriesFirst,
+        };
         var world = new QuorumWorld(options, Five);
         var standIns = world.OthersThanOwnersOf("x").ToList();
         var cut = world.Simulation.Faults.Partition(world.OwnersOf("x"), standIns);

@@ -19,8 +19,8 @@ public sealed class QuorumPropertiesTests
     };
 
     [Fact]
-    public void Linearizable_FiveReplicas_IsLinearizable() => Assert.Empty(Seeds.Failing(
-        seed => NotLinearizable(seed, QuorumOptions.Linearizable with { ReplicationFactor = 5 }, Five), 100));
+    public void BothRules_FiveReplicasWithDefaultQuorums_IsLinearizable() =>
+        Assert.Empty(Seeds.Failing(seed => NotLinearizable(seed, BothRules with { ReplicationFactor = 5 }, Five), 100));
 
     [Fact]
     public void Linearizable_AnyFaultButLostMemory_IsLinearizable() =>

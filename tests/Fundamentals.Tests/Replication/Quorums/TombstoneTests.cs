@@ -111,7 +111,8 @@ public sealed class TombstoneTests
     [Fact]
     public void Write_WithAContextFromBeforeAPurge_KeepsTheSiblingThatItNeverRead()
     {
-        var world = new QuorumWorld(new() { ConflictResolution = ConflictRule.Siblings, TombstonesKeptFor = 1.Seconds });
+        var options = new QuorumOptions { ConflictResolution = ConflictRule.Siblings, TombstonesKeptFor = 1.Seconds };
+        var world = new QuorumWorld(options);
         var beforePurge = world.Do("a", async ann =>
         {
             await ann.Write("cart", "milk");
