@@ -8,14 +8,16 @@ export interface Passage {
   isCode: boolean;
 }
 
-/** A section, glossary term, type or member. Written by Search/SearchIndex.cs. */
+/** A section, glossary term, symptom, type or member. Written by Search/SearchIndex.cs. */
 export interface Entry {
-  kind: "section" | "term" | "api";
+  kind: "section" | "term" | "symptom" | "api";
   page: string;
   pageTitle: string;
   title: string;
   anchor: string;
   passages: Passage[];
+  /** The sections that a term or a symptom links to, as "PAGE#ANCHOR". They are found by its words. */
+  links?: string[];
 }
 
 /** Text in pieces, with the ones that match the query flagged. */

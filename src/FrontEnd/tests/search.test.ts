@@ -33,8 +33,27 @@ test("if no section has all of the words, those with some are found", () => {
 });
 
 test("a question finds what its topic finds", () => {
-  assert.deepEqual(urls("Why do my clients wait when it retries?"), ["section.html#p.0"]);
+  assert.equal(urls("Why do my clients wait when it retries?")[0], "section.html#p.0");
   assert.deepEqual(urls("the"), ["section.html#p.0"]);
+});
+
+test("a word finds its other forms, and with other words also its synonyms", () => {
+  assert.deepEqual(urls("overloading"), ["section.html#p.1"]);
+  assert.deepEqual(urls("customers waited"), ["section.html#p.0"]);
+  assert.deepEqual(urls("customers"), []);
+});
+
+test("a symptom or a definition finds the section that it links to, and a symptom is no result itself", async () => {
+  const find = await createSearch([
+    { ...entry("section", "Other", "Our printer is out of paper, and its bills are late."), anchor: "other" },
+    entry("section", "Idempotency", "Send a key."),
+    { ...entry("symptom", "Billed twice", "Our buyers were billed twice"), links: ["section.html#top"] },
+    { ...entry("term", "inbox", "A table of handled IDs."), links: ["section.html#top"] },
+  ]);
+  const titles = (query: string) => find(query).results.map(({ title }) => title.map(({ text }) => text).join(""));
+
+  assert.deepEqual(titles("why do we bill a buyer again"), ["Idempotency", "Other"]);
+  assert.deepEqual(titles("handled").sort(), ["Idempotency", "inbox"]);
 });
 
 test("an API name is found whole, by its parts and by a prefix", () => {

@@ -12,10 +12,14 @@ internal sealed class PageText
     // Enough to find an output by its message or column names, without indexing long traces.
     private const int MaxOutputLength = 600;
 
+    // The first column of a table that leads from production problems to the sections in its last column.
+    private const string SymptomHeader = "Symptom";
+
     private static readonly HashSet<string> Separated =
         new(["br", "p", "li", "td", "th", "div", "pre", "dt", "dd", "summary"], StringComparer.Ordinal);
 
     private readonly List<SearchEntry> _entries = [];
+    private readonly List<SearchEntry> _symptoms = [];
     private readonly string _page;
     private readonly string _title;
 
@@ -35,7 +39,8 @@ internal sealed class PageText
             reader.ReadApi(article);
         else
             reader.ReadChildren(article);
-        return [.. reader._entries.Where(entry => entry.Kind != "section" || entry.Passages.Count > 0)];
+        var entries = reader._entries.Where(entry => entry.Kind != "section" || entry.Passages.Count > 0);
+        return [.. entries, .. reader._symptoms];
     }
 
     private static string TextOf(params IEnumerable<INode> nodes)
@@ -100,13 +105,34 @@ internal sealed class PageText
             if (block.LocalName is "h1" or "h2" or "h3" or "h4")
                 Start("section", TextOf(block), anchor ?? string.Empty);
             else if (block is { LocalName: "p", FirstElementChild: { } term } && IsTerm(anchor))
-                Start("term", TextOf(term), anchor!).Passages.Add(new Passage(anchor!, TextOf(block)));
+                ReadTerm(TextOf(term), block, anchor!);
+            else if (block.QuerySelector("th")?.TextContent == SymptomHeader)
+                _symptoms.AddRange(block.QuerySelectorAll("tbody > tr").Select(SymptomIn));
             else
                 Add(anchor, TextOf(block), isCode: block.ClassName == "code" || block.LocalName == "pre");
         }
 
         static bool IsTerm(string? id) => id?.StartsWith(GlossaryEntry.AnchorPrefix, StringComparison.Ordinal) == true;
     }
+
+    private void ReadTerm(string term, IElement definition, string anchor)
+    {
+        var entry = Start("term", term, anchor);
+        entry.Passages.Add(new Passage(anchor, TextOf(definition)));
+        entry.Links.AddRange(LinksIn(definition));
+    }
+
+    private SearchEntry SymptomIn(IElement row) => new("symptom", _page, _title, TextOf(row.Children[0]), string.Empty)
+    {
+        Passages = [new Passage(string.Empty, TextOf(row.Children.SkipLast(1)))],
+        Links = [.. LinksIn(row)],
+    };
+
+    // Relative to the book's folder, like a page's own address.
+    private IEnumerable<string> LinksIn(IElement block) =>
+        from link in block.QuerySelectorAll("a[href*='#']")
+        let target = new Url(new Url($"https://book/{_page}"), link.GetAttribute("href")!)
+        select $"{target.Path}#{target.Fragment}";
 
     // The page's script resolves these two anchors, and opens the code or output if it's hidden.
     private void ReadCell(IElement cell)

@@ -1,3 +1,4 @@
+using System.Text.RegularExpressions;
 using Microsoft.Playwright;
 
 namespace Chapters.Tests.Pages;
@@ -41,6 +42,28 @@ public sealed class SearchTests(WrittenBook book, FrozenBook frozen)
         await Assertions.Expect(open.Page.Locator(":target strong")).ToHaveTextAsync("fencing token");
         await open.ReadyAsync();
         Assert.Empty(open.Problems);
+    }
+
+    [Fact]
+    public async Task Search_ForAProblemInASentence_HasItsSectionAmongTheFirstThree()
+    {
+        var open = await book.OpenAsync("index.html");
+        await open.Page.Keyboard.PressAsync("/");
+
+        foreach (var (sentence, topic) in new[]
+        {
+            ("two users overwrite each other's changes", "lost updates"),
+            ("cron job runs on two servers at the same time", "distributed locks"),
+            ("one shard is much busier than the others", "hot keys"),
+            ("customer got the same email twice", "idempotency"),
+            ("two transactions wait for each other forever", "deadlocks"),
+        })
+        {
+            await open.Page.GetByRole(AriaRole.Combobox).FillAsync(sentence);
+            var titles = open.Page.Locator("#search-results > :nth-child(-n + 3) .result-title");
+            var pattern = new Regex(topic, RegexOptions.IgnoreCase, TimeSpan.FromSeconds(1));
+            await Assertions.Expect(titles.Filter(new() { HasTextRegex = pattern }).First).ToBeVisibleAsync();
+        }
     }
 
     [Fact]

@@ -29,6 +29,24 @@ public sealed class PageTextTests
     }
 
     [Fact]
+    public void Read_SymptomsAndTerms_HaveTheirLinksRelativeToTheBook()
+    {
+        var entries = PageText.Read("docs/a.html", """
+            <title>A</title><main><article><div class="prose">
+            <div><table><thead><tr><th>Symptom</th><th>Cause</th><th>Read</th></tr></thead><tbody>
+            <tr><td>Charged twice</td><td>A retry</td><td><a href="../01.html#loss">Loss</a></td></tr>
+            </tbody></table></div>
+            <p id="term-quorum"><strong>quorum</strong>: Enough. See <a href="b.html#majority">B</a>.</p>
+            </div></article></main>
+            """);
+
+        Assert.Equal(
+            [("term", "docs/b.html#majority"), ("symptom", "01.html#loss")],
+            entries.Select(entry => (entry.Kind, Assert.Single(entry.Links))));
+        Assert.Equal("Charged twice A retry", Assert.Single(entries[1].Passages).Text);
+    }
+
+    [Fact]
     public void Read_Verdicts_IncludesASearchButNotAnExercise()
     {
         var entries = PageText.Read("a.html", """
