@@ -2,6 +2,7 @@
 import { isTouchDevice } from "../browser";
 import { openAround, required } from "../dom";
 import type { CellEditor } from "../editor/main";
+import { onSingleClick } from "../saved-work/ui";
 import type { LiveCell } from "./cell";
 import { createScheduler, languageOf } from "./language";
 import type { Notebook } from "./notebook";
@@ -57,7 +58,7 @@ export class Editors {
   #listen(cell: LiveCell): void {
     cell.editButton.addEventListener("click", () => void this.open(cell, { focus: true }));
     // saved-work/live/edits.ts puts the book's code back.
-    cell.undoButton.addEventListener("click", () => {
+    onSingleClick(cell.undoButton, () => {
       this.#close(cell);
       cell.editButton.focus();
     });

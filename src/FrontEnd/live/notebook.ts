@@ -22,6 +22,8 @@ export interface NotebookEvents {
   remove: [cell: LiveCell];
   /** A cell has run, on request or as a dependency. `html` holds its outputs as the engine sent them. */
   result: [cell: LiveCell, result: RunResult & { html: string[]; provenance: Provenance }];
+  /** The engine has analyzed a cell's edited code. */
+  analysis: [];
   /** Something happened that can make an output stale or current. */
   change: [];
 }
@@ -131,6 +133,7 @@ export class Notebook {
       const { hash, code } = cell;
       this.#symbols.set(hash, await this.engine.query("analyze", { code }));
       this.#changed();
+      this.#emit("analysis");
     }
   }
 
@@ -166,6 +169,22 @@ export class Notebook {
     void window.book.adopt(cell.outputs);
     this.#shown.delete(cell);
     this.#changed();
+  }
+
+  /**
+   * What the engine has found out about a cell and those above it, beyond what the page comes with. It includes cells
+   * that this one doesn't need, because that is known only from their symbols and from what they were seen to mutate.
+   */
+  findingsUpTo(cell: LiveCell): Provenance[] {
+    return this.graph.slice(0, this.#cells.indexOf(cell) + 1).flatMap(({ index, signature, hash, symbols }) => {
+      const { data, isEdited } = this.#cells[index]!;
+      const isInPage = !isEdited && data?.mutates && this.#originalSignatures.has(signature);
+      if (isInPage || !this.#symbols.has(hash)) return [];
+      const mutates = this.#mutations.get(signature);
+      if (mutates) return [{ signature, hash, symbols, mutates: [...mutates] }];
+      // An edit that hasn't run has only its symbols.
+      return isEdited ? [{ signature: "", hash, symbols, mutates: [] }] : [];
+    });
   }
 
   /** Takes in what an earlier visit found out about a cell's code, so that the graph is exact without the engine. */

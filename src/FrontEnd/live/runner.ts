@@ -2,8 +2,9 @@
 import { type Content, element } from "../dom";
 import { announcementOf } from "./announcement";
 import type { LiveCell } from "./cell";
+import { describeDownload, Download } from "./download";
 import { Stopped } from "./engine";
-import { formatDuration, formatMegabytes } from "./format";
+import { formatDuration } from "./format";
 import type { CellNode } from "../shared/graph";
 import type { Notebook } from "./notebook";
 import { RecordedOutputs } from "./recorded-outputs";
@@ -15,7 +16,7 @@ import { applyPlan, intactRunOf, planRun, positionOf, type StackEntry } from "..
 
 export class Runner {
   readonly #notebook: Notebook;
-  readonly #downloadBar = element("progress", { max: 1, ariaLabel: "Loading C#" });
+  readonly #download = new Download();
   readonly #redraws = new Redraws();
   #stack: StackEntry[] = [];
   #queue: Promise<unknown> = Promise.resolve();
@@ -29,7 +30,10 @@ export class Runner {
     for (const cell of notebook.data.cells) this.#redraws.approve(cell);
     notebook.engine.onLoading = (loaded, total) => this.#showDownload(loaded, total);
     notebook.engine.onStatus = (text) => this.#watched?.showActivity(text);
-    notebook.engine.onStop = () => { this.#stack = []; };
+    notebook.engine.onStop = () => {
+      this.#stack = [];
+      this.#download.end();
+    };
     notebook.on("remove", (cell) => { if (cell.isQueued) this.stop(); });
   }
 
@@ -81,7 +85,7 @@ export class Runner {
       run.hasMoved = true;
       return this.#notebook.engine.move(control, read());
     });
-    return call().then(async (html) => {
+    const moved = call().then(async (html) => {
       if (html !== undefined) return html;
       this.run(cell);
       const retried = await call();
@@ -90,6 +94,7 @@ export class Runner {
       this.#notebook.discardResult(cell);
       throw new Error("The cell couldn't run. The line under its code says why.");
     });
+    return this.#download.showDuring(moved);
   }
 
   /**
@@ -226,10 +231,8 @@ export class Runner {
 
   #showDownload(loaded: number, total: number): void {
     const cell = this.#notebook.cells.find(({ isQueued }) => isQueued);
-    this.#downloadBar.value = loaded / total;
-    if (loaded >= total) return cell?.showStatus("Starting C#");
-    const amount = `${formatMegabytes(loaded)} of ${formatMegabytes(total)} MB`;
-    cell?.showStatus(this.#downloadBar, ` Downloading C# (first run only): ${amount}`);
+    this.#download.update(loaded, total);
+    cell?.showStatus(...loaded < total ? describeDownload(loaded, total) : ["Starting C#"]);
   }
 }
 

@@ -1,7 +1,9 @@
 // Connects the live cells to the reader's saved work.
+import { isPresenting } from "../page/presenting";
 import { progressFile } from "../saved-work/data/store";
 import { AddedCells } from "../saved-work/live/added-cells";
 import { showConflicts } from "../saved-work/live/conflicts";
+import { offerEarlierVersions } from "../saved-work/live/earlier-versions";
 import { syncEdits } from "../saved-work/live/edits";
 import { Session } from "../saved-work/live/session";
 import { addShareButtons } from "../saved-work/live/share";
@@ -35,6 +37,7 @@ export async function restoreWork(notebook: Notebook, editors: Editors, runner: 
   addShareButtons(notebook, added);
   syncEdits(notebook, session, added, (cell) => { opening = Promise.all([opening, editors.open(cell)]); });
   showConflicts(notebook, session);
+  if (isPresenting) offerEarlierVersions(notebook, session);
   keepVerdicts(notebook, session, data.exercises);
   session.refresh();
   announceSlowCells(notebook);

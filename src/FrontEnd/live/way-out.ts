@@ -1,9 +1,9 @@
 // Says under a failed cell when the cause may be the reader's saved code, and offers a way out.
-import { button, type Content, element } from "../dom";
+import { type Content, element } from "../dom";
 import { withChoice } from "../saved-work/data/model";
 import { baseOf } from "../saved-work/live/edits";
 import type { Session } from "../saved-work/live/session";
-import { actions } from "../saved-work/ui";
+import { actions, workButton } from "../saved-work/ui";
 import type { LiveCell } from "./cell";
 import type { Notebook } from "./notebook";
 
@@ -80,7 +80,7 @@ class WayOut {
   }
 
   #setAsideButton(failed: LiveCell, cells: readonly LiveCell[]): HTMLButtonElement {
-    return button("Set my code aside", () => {
+    return workButton("Set my code aside", () => {
       for (const cell of cells) this.session.update(cell.key, (work) => withChoice(work, baseOf(cell), cell.original));
       this.clear(failed);
       failed.runButton.focus();

@@ -1,8 +1,10 @@
 // What surrounds every step: the section's title, the footer's buttons, the notes and the list of sections.
 import { button, element, required } from "../dom";
+import { confirmedButton } from "../saved-work/ui";
 import type { Block } from "./blocks";
 import type { Deck } from "./deck";
-import { type Commands, keyListener } from "./keys";
+import { discardEdits } from "./edits";
+import { type Commands, DIRECTIONS, keyListener } from "./keys";
 import type { Memory } from "./memory";
 import { notesOf, NotesWindow } from "./notes";
 import type { Step } from "./steps";
@@ -10,6 +12,7 @@ import type { Step } from "./steps";
 const KEYS = [
   ["→, Page Down or Space", "Next"], ["←, Page Up or Shift + Space", "Back"],
   ["Shift + →", "Skip the rest of a diagram or vote"], ["Home, End", "The first or last step"],
+  ["←, → after Page Down", "Move the step's slider"],
   ["V", "Type the show of hands"], ["N", "Show the notes"], ["W", "Open the notes in a window"], ["S", "Open this list"],
   ["F", "Full screen"], ["B or .", "Blank the screen"], ["Escape", "Leave a field or editor, then the presentation"],
 ];
@@ -103,12 +106,27 @@ export class Frame implements Commands {
 
   openSections(): void {
     this.#dialog.showModal();
+    this.#sectionButtons[this.#sections.findLastIndex(({ start }) => start <= this.deck.index)]?.focus();
+  }
+
+  steerSections(event: KeyboardEvent): boolean {
+    if (!this.#dialog.open) return false;
+    const index = this.#sectionButtons.findIndex((each) => each === document.activeElement);
+    const direction = /^(Page|Arrow)/.test(event.key) ? DIRECTIONS[event.key] : undefined;
+    // The key may come from the window with the notes, where the browser wouldn't press the button.
+    const picks = event.key === "Enter" && index >= 0;
+    if (direction) this.#sectionButtons[Math.max(0, index + direction)]?.focus();
+    if (picks) this.#sectionButtons[index]!.click();
+    if (direction || picks) event.preventDefault();
+    return true;
   }
 
   leave(): void {
-    const hasEdits = this.article.querySelector(".undo:not([hidden])") !== null;
-    if (hasEdits && !confirm("Leave the presentation? Its edits aren't saved.")) return;
     location.assign(location.pathname + this.#fragment);
+  }
+
+  get #sectionButtons(): HTMLButtonElement[] {
+    return [...this.#dialog.querySelectorAll<HTMLButtonElement>("li > button")];
   }
 
   /** Links to the step's place in the book. Its end is where it belongs, because it may begin with code from further up. */
@@ -132,7 +150,7 @@ export class Frame implements Commands {
   }
 
   #startOver(): void {
-    if (!confirm("Clear this chapter's votes, timers and edits, and go back to the first step?")) return;
+    discardEdits();
     this.memory.clear();
     location.replace("?present");
   }
@@ -143,8 +161,9 @@ export class Frame implements Commands {
       this.deck.goTo(start);
     })));
     const keys = KEYS.flatMap(([key = "", action = ""]) => [element("dt", {}, key), element("dd", {}, action)]);
+    const question = "Clear this chapter's votes, timers and edits, and go back to the first step?";
     const buttons = element("div", {},
-      button("Start over", () => this.#startOver()), button("Close", () => this.#dialog.close()));
+      confirmedButton("Start over", question, () => this.#startOver()), button("Close", () => this.#dialog.close()));
     this.#dialog.append(element("ul", {}, ...items), element("dl", {}, ...keys), buttons);
   }
 }

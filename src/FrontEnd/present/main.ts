@@ -1,6 +1,7 @@
 // The presenter view: a chapter's core path as steps for a projector. page/presenting.ts loads it.
 import { readBlocks } from "./blocks";
 import { Deck } from "./deck";
+import { restoreEdits } from "./edits";
 import { Frame } from "./frame";
 import { keepFocusOffButtons } from "./keys";
 import { Memory } from "./memory";
@@ -15,7 +16,8 @@ function start(): void {
   const stage = new Stage();
   const { article } = stage;
   const memory = new Memory(() => sessionStorage, location.pathname);
-  const deck = new Deck(toSteps(readBlocks(article, memory), (blocks) => stage.fits(blocks)), stage, memory);
+  const steps = toSteps(readBlocks(article, memory), (blocks) => stage.fits(blocks), (blocks) => stage.wraps(blocks));
+  const deck = new Deck(steps, stage, memory);
   const frame = new Frame(deck, article, memory);
   deck.onChange = () => frame.render();
   keepFocusOffButtons(article);
@@ -32,7 +34,7 @@ function start(): void {
       target.closest(".exercise-help, .cell")?.scrollIntoView({ block: "nearest" });
     });
   });
-  deck.resume();
+  void restoreEdits(memory).then(() => deck.resume());
 }
 
 /** A link to one of the steps turns to it, and any other opens in a new tab. */

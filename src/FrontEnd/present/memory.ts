@@ -1,4 +1,4 @@
-// Keeps a chapter's place, votes and timers for as long as the tab is open. They are no part of saved work.
+// Keeps a chapter's place, votes, timers and edits for as long as the tab is open. They are no part of saved work.
 import {
   entries, list, NewerVersionError, number, object, optional, parseJson, text, versioned,
 } from "../saved-work/data/shape";
@@ -12,24 +12,30 @@ export interface Stopwatch {
 
 const VERSION = 1;
 const stopwatch = object<Stopwatch>({ elapsedMs: number, startedAt: optional(number) });
-const parser = versioned(VERSION,
-  object({ place: text, votes: entries(list(text)), timers: optional(entries(stopwatch)) }));
+const parser = versioned(VERSION, object({
+  place: text,
+  votes: entries(list(text)),
+  timers: optional(entries(stopwatch)),
+  records: optional(entries((record) => record)),
+}));
 
 export class Memory {
   readonly #key: string;
   #place = "";
   #votes = new Map<string, string[]>();
   #timers = new Map<string, Stopwatch>();
+  #records = new Map<string, unknown>();
   #isNewer = false;
 
   /** @param storage A function, because a browser that keeps nothing throws as soon as it is asked for its storage. */
   constructor(private readonly storage: () => Pick<Storage, "getItem" | "setItem">, page: string) {
     this.#key = `present ${page}`;
     try {
-      const { place, votes, timers } = parseJson(storage().getItem(this.#key) ?? "", parser);
+      const { place, votes, timers, records } = parseJson(storage().getItem(this.#key) ?? "", parser);
       this.#place = place;
       this.#votes = new Map(votes);
       this.#timers = new Map(timers);
+      this.#records = new Map(records);
     } catch (error) {
       this.#isNewer = error instanceof NewerVersionError;
     }
@@ -42,6 +48,16 @@ export class Memory {
 
   set place(place: string) {
     this.#place = place;
+    this.#save();
+  }
+
+  /** The store's records of edited and discarded code, by key. Each has its own version. */
+  get records(): Map<string, unknown> {
+    return this.#records;
+  }
+
+  set records(records: Map<string, unknown>) {
+    this.#records = records;
     this.#save();
   }
 
@@ -76,6 +92,7 @@ export class Memory {
       place: this.#place,
       votes: Object.fromEntries(this.#votes),
       timers: Object.fromEntries(this.#timers),
+      records: Object.fromEntries(this.#records),
     };
     try {
       this.storage().setItem(this.#key, JSON.stringify(record));

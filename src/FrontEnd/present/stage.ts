@@ -15,6 +15,9 @@ const LIVE_ROOM = 682;
 const BESIDE_WIDTH = 780;
 const TEXT_ROOM = 300;
 
+/** How many characters fit in a line of the code beside a vote. See present.css. */
+const ASIDE_COLUMNS = 78;
+
 /** How far text and code may shrink to avoid scrolling. The smallest code is 17 px. */
 const FITS = [1, 0.94, 0.88, 0.82, 0.76, 0.71];
 
@@ -59,6 +62,13 @@ export class Stage {
     if (!figure) return this.#height() <= FULL_ROOM || (this.#putSetupAside() && this.#height() <= FULL_ROOM);
     figure.classList.add("offstage");
     return this.#height() <= TEXT_ROOM;
+  }
+
+  /** Whether a vote's code has to go beside it, and has lines that are too long for that column. */
+  wraps(blocks: Block[]): boolean {
+    this.fits(blocks);
+    return [...this.article.querySelectorAll<HTMLElement>(".code.aside")]
+      .some(({ style }) => Number(style.getPropertyValue("--columns")) > ASIDE_COLUMNS);
   }
 
   /** Resolves when the charts on the screen are drawn. */

@@ -79,9 +79,14 @@ export function endOf<Block extends Piece<Block>>(blocks: Block[], ending: Block
   return [...is("figure")(blocks.at(-1)) || ending.some(is("answer")) ? blocks.filter(isResult) : blocks, ...ending];
 }
 
-export function toSteps<Block extends Piece<Block>>(blocks: Block[], fits: Fits<Block>): Step<Block>[] {
+/** @param wraps Whether a vote on these blocks has to wrap lines of its code. */
+export function toSteps<Block extends Piece<Block>>(
+  blocks: Block[],
+  fits: Fits<Block>,
+  wraps: (blocks: Block[]) => boolean,
+): Step<Block>[] {
   const layout = new Layout(fits);
-  const votes = new Map(blocks.filter(is("poll")).map((poll) => [poll, planVote(blocks, poll, fits)]));
+  const votes = new Map(blocks.filter(is("poll")).map((poll) => [poll, planVote(blocks, poll, fits, wraps)]));
   const taken = new Set([...votes.values()].flatMap((vote) => vote.taken));
   const needed = new Set([...votes.values()].map((vote) => vote.needed));
   for (const [index, block] of blocks.entries()) {
@@ -127,7 +132,12 @@ interface Vote<Block> {
 }
 
 /** Fills a vote's screen with its prompt, its cell's code, and the nearest facts and definitions of its section. */
-function planVote<Block extends Piece<Block>>(blocks: Block[], poll: Block, fits: Fits<Block>): Vote<Block> {
+function planVote<Block extends Piece<Block>>(
+  blocks: Block[],
+  poll: Block,
+  fits: Fits<Block>,
+  wraps: (blocks: Block[]) => boolean,
+): Vote<Block> {
   const before = blocks.slice(0, blocks.indexOf(poll));
   const section = sectionOf(before);
   const setup = trailing(section, (block) => !is("figure", "output", "answer")(block));
@@ -149,7 +159,10 @@ function planVote<Block extends Piece<Block>>(blocks: Block[], poll: Block, fits
     const more = section.filter((each) => each === block || shown.includes(each));
     if (wordsIn(more) <= MAX_WORDS && fits([...headings, ...more, poll])) shown = more;
   }
-  const leadUp = trailing(setup, (block) => shown.includes(block) || is("paragraph", "call")(block));
+  // The room first gets to read such code on a step of its own, where it has the whole width.
+  const needsOwnStep = (block: Block): boolean => block.kind === "code" && wraps([...headings, ...shown, poll]);
+  const leadUp = trailing(setup, (block) =>
+    (shown.includes(block) && !needsOwnStep(block)) || is("paragraph", "call")(block));
   const taken = setup.filter((block) => block === prompt || (shown.includes(block) && leadUp.includes(block)));
   return { shown, taken, own, needed: facts[0] && !shown.includes(facts[0]) ? facts[0] : undefined };
 }

@@ -1,7 +1,8 @@
 // The checkboxes with which the reader adds, pauses and restarts chapters.
 import type { ReviewChapter } from "../contract";
-import { button, element } from "../dom";
+import { element } from "../dom";
 import type { Store } from "../saved-work/data/store";
+import { workButton } from "../saved-work/ui";
 import { discardWork } from "../saved-work/undoing";
 import { keepCurrent, reviewItems, today, whenNext } from "./chapters";
 import { isPaused, newSchedule, restarted, withPaused } from "./schedule";
@@ -12,7 +13,7 @@ export function chapterItem(store: Store, chapter: ReviewChapter): HTMLElement {
   box.addEventListener("change", () =>
     store.saveSchedule(page, withPaused(store.schedule(page) ?? newSchedule(today()), !box.checked)));
   const status = element("span", { className: "status" });
-  const restart = button("Start over", () => {
+  const restart = workButton("Start over", () => {
     const fresh = restarted(store.schedule(page)!, today());
     discardWork(store, `Restarted the review of ${title}`, () => store.saveSchedule(page, fresh));
     box.focus();

@@ -1,6 +1,6 @@
 // What the saved-work features of both bundles share.
 import type { PredictionAnswer, ReviewData, WorkData } from "../contract";
-import { button, type Content, element, required } from "../dom";
+import { type Content, element, required } from "../dom";
 import type { Edit } from "./data/model";
 
 export function readJson<Value>(id: string): Value | undefined {
@@ -46,8 +46,36 @@ export function actions(...buttons: Content[]): HTMLElement {
   return element("div", { className: "work-actions" }, ...buttons);
 }
 
+/**
+ * Listens to a button that removes or replaces work. A double click runs the action once, even if its second click
+ * lands on another such button that has taken the first one's place.
+ */
+export function onSingleClick(target: HTMLButtonElement, action: () => void): void {
+  let isPageBehind = false;
+  target.addEventListener("click", ({ detail: clicks }) => {
+    if (clicks > 1 || isPageBehind || !target.isConnected) return;
+    isPageBehind = true;
+    try {
+      action();
+    } finally {
+      // The store's listeners update the page just before this.
+      queueMicrotask(() => { isPageBehind = false; });
+    }
+  });
+}
+
+export function workButton(
+  label: string,
+  action: () => void,
+  properties: Partial<HTMLButtonElement> = {},
+): HTMLButtonElement {
+  const created = element("button", { type: "button", ...properties }, label);
+  onSingleClick(created, action);
+  return created;
+}
+
 export function confirmedButton(label: string, question: string, action: () => void): HTMLButtonElement {
-  return button(label, () => { if (confirm(question)) action(); });
+  return workButton(label, () => { if (confirm(question)) action(); });
 }
 
 /** Replaces an element's content only if `state` has changed, so that focus and selection survive other changes. */

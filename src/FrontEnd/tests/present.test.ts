@@ -16,7 +16,8 @@ const key = (name: string, more: Partial<Block> = {}): Block => block("key", nam
 /** Lays blocks out on a screen that is 10 high. A step's ending follows a plus, and its notes are in parentheses. */
 function layOut(...blocks: Block[]): string[] {
   const names = (some: Block[]): string => some.map(({ name }) => name).join(" ");
-  return toSteps(blocks, (shown) => shown.reduce((sum, { height }) => sum + height, 0) <= 10)
+  const fits = (shown: Block[]): boolean => shown.reduce((sum, { height }) => sum + height, 0) <= 10;
+  return toSteps(blocks, fits, (shown) => shown.some(({ name }) => name === "wide"))
     .map(({ blocks, ending, notes }) =>
       names(blocks) + (ending.length > 0 ? ` + ${names(ending)}` : "") + (notes.length > 0 ? ` (${names(notes)})` : ""));
 }
@@ -99,6 +100,11 @@ test("a vote on a call repeats the definitions from earlier in its section", () 
 test("facts that a vote has no room for get the step before it", () => {
   const steps = layOut(paragraph("facts", 90), prompt, block("code", "code", 7), poll, block("figure", "chart"));
   assert.deepEqual(steps, ["facts", "predict code vote", "chart"]);
+});
+
+test("code that a vote has to wrap gets the step before it too", () => {
+  const steps = layOut(block("heading", "h"), prompt, block("code", "wide", 5), poll, block("figure", "chart"));
+  assert.deepEqual(steps, ["h wide", "predict wide vote", "chart"]);
 });
 
 test("a prompt to change code shows that code again", () => {

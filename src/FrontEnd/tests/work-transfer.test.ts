@@ -123,3 +123,23 @@ test("the download has each piece of work in its place, and quotes code that mus
   ]);
   assert.equal(new Set(cells.map(({ id }) => id).filter(Boolean)).size, cells.length);
 });
+
+test("an import moves the reader's place to the file's, unless the file is an older copy of their work", async () => {
+  const at = (page: string) => ({ page, anchor: "", section: "" });
+  const theirs = new Store(new FakeStorage(), "/");
+  theirs.bookmark = at("a.html");
+  const placeOnly = new Blob([exportWork(theirs)]);
+  theirs.update("a.html", "x", () => ({ guess: "yes" }));
+  const withWork = new Blob([exportWork(theirs)]);
+  const store = new Store(new FakeStorage(), "/");
+  const importAtTour = async (file: Blob): Promise<unknown> => {
+    store.bookmark = at("tour.html");
+    const { place } = await importWork(store, file);
+    return [place, store.bookmark.page];
+  };
+
+  assert.deepEqual(await importAtTour(placeOnly), ["moved", "a.html"]);
+  store.update("tour.html", "y", () => ({ guess: "no" }));
+  assert.deepEqual(await importAtTour(withWork), ["moved", "a.html"]);
+  assert.deepEqual(await importAtTour(withWork), ["kept", "tour.html"]);
+});

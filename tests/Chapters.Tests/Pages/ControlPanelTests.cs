@@ -27,6 +27,38 @@ public sealed class ControlPanelTests(SampleBook book)
         })
         """;
 
+    private const string StallTheDownload = """
+        () => {
+          window.Worker = class extends EventTarget {
+            postMessage() {
+              this.dispatchEvent(new MessageEvent("message", { data: { type: "loading", loaded: 6e6, total: 12e6 } }));
+            }
+            terminate() {}
+          };
+        }
+        """;
+
+    [Fact]
+    public async Task Move_WhileTheEngineDownloadsForSomethingElse_ShowsTheProgress()
+    {
+        var state = JsonNode.Parse("""
+            { "version": 1, "goal": null, "hasFailed": false, "outputs": [{ "text/plain": "Calm" }],
+              "inputs": [{ "name": "Load", "kind": "slider", "options": ["1", "2"], "start": 0, "value": 0 }] }
+            """)!;
+        var cell = Cell("load", "Interact(Draw);", Output("application/vnd.fundamentals.controls+json", state));
+        var open = await book.OpenAsync(await book.PublishAsync("download", Of(Markdown("# Load"), cell)));
+        var progress = open.Page.GetByText("6.0 of 12.0 MB");
+        await open.Page.EvaluateAsync(StallTheDownload);
+        await open.EditCellAsync("load", "Interact(Draw); // An open editor starts the engine.");
+        await Expect(progress).ToBeHiddenAsync();
+
+        await open.Page.GetByRole(AriaRole.Slider).PressAsync("End");
+
+        await Expect(progress).ToBeInViewportAsync();
+        await open.Button("Stop").ClickAsync();
+        await Expect(progress).ToBeHiddenAsync();
+    }
+
     [Fact]
     public async Task TallPicture_FitsWithItsControls_AndOnceEnlargedStaysSo()
     {

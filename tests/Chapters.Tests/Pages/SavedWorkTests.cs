@@ -56,6 +56,70 @@ public sealed class SavedWorkTests(FrozenLiveBook book, LiveBook current)
     }
 
     [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Verdict_WithOutputTooLongToSave_IsKeptOrElseSaysSolvedEarlier()
+    {
+        var open = await book.OpenAsync();
+        await open.EditCellAsync(Exercise, "solve 0.1 long log");
+        await open.RunCellAsync(Exercise);
+
+        await open.ReopenAsync();
+        await Expect(open.Outputs(Exercise).GetByRole(AriaRole.Status)).ToHaveTextAsync("The verdict");
+
+        // Release 30c6a4aa saved only the note that the output was too long.
+        await open.Page.EvaluateAsync("""
+            key => {
+              const { store, page } = book.work;
+              const saved = store.result(page, key);
+              store.saveResult(page, key, { ...saved, html: saved.html.slice(-1) });
+            }
+            """, Exercise);
+        await Expect(open.Outputs(Exercise)).ToContainTextAsync("✔ Solved earlier");
+    }
+
+    [Fact]
+    public async Task Code_TypedOver_ComesBackAfterAReload()
+    {
+        var open = await book.OpenAsync();
+        await open.EditCellAsync(Exercise, "int answer;");
+        await open.Page.Keyboard.PressAsync("Control+A");
+        await open.Page.Keyboard.TypeAsync("z");
+        await open.Button("Add cell after Cell 2").ClickAsync();
+        await Expect(open.Page.Locator(".added .cm-content").First).ToBeFocusedAsync();
+        await open.Page.Keyboard.TypeAsync("int ownCell;");
+        await open.Page.Keyboard.PressAsync("Control+A");
+        await open.Page.Keyboard.PressAsync("Delete");
+
+        await open.ReopenAsync();
+
+        await Expect(open.Page.Locator(".discarded li")).ToHaveCountAsync(2);
+        await open.UndoAsync("Typed over cell 9");
+        await open.UndoAsync("Typed over your cell 2");
+        await Expect(open.Code(Exercise)).ToHaveTextAsync("int answer;");
+        await Expect(open.Page.Locator("#cell-2 + .added code")).ToHaveTextAsync("int ownCell;");
+    }
+
+    [Fact]
+    [Trait("Runs", "InFull")]
+    public async Task Import_InAnotherChapter_MovesContinueToTheFilesPlaceUntilThatIsUndone()
+    {
+        const string Place = "book.work.store.bookmark.page";
+        var open = await book.OpenAsync(chapter: "04-consistency-models");
+        var export = await open.DownloadAsync("Export all work");
+        open = await book.OpenAsync();
+
+        await open.Page.Locator(".opener").ClickAsync();
+        await open.Page.Locator("#work input[type=file]").SetInputFilesAsync(export);
+        await Expect(open.Page.Locator(".import-status")).ToContainTextAsync("Continue now leads");
+        await open.Page.Locator("#summary").EvaluateAsync("heading => heading.scrollIntoView({ behavior: 'instant' })");
+        await open.ReopenAsync();
+
+        Assert.Equal("04-consistency-models.html", await open.Page.EvaluateAsync<string>(Place));
+        await open.UndoAsync("Replaced your place with the imported one");
+        Assert.Equal("00-start-here.html", await open.Page.EvaluateAsync<string>(Place));
+    }
+
+    [Fact]
     public async Task SharedLink_OpenedAndTried_NeitherRunsNorChangesSavedWork()
     {
         var open = await book.OpenAsync();

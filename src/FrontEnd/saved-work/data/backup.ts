@@ -42,6 +42,8 @@ export interface Imported {
   missions: number;
   /** Chapters whose review schedule changed. */
   reviews: number;
+  /** What happened to the reader's place, if the file has another one. */
+  place?: "moved" | "kept";
 }
 
 /** The file can't be imported. The message is for the reader. */
@@ -74,10 +76,18 @@ export function exportWork(store: Store): string {
   return `${JSON.stringify({ format: FORMAT, version: VERSION, ...content, unreadable }, null, 1)}\n`;
 }
 
-/** Merges a file into the store, or throws an ImportError and changes nothing. */
-export async function importWork(store: Store, file: Blob): Promise<Imported> {
+/**
+ * Merges a file into the store, or throws an ImportError and changes nothing.
+ * @param moveTo Makes the file's place the reader's.
+ */
+export async function importWork(
+  store: Store,
+  file: Blob,
+  moveTo = (place: Bookmark): void => { store.bookmark = place; },
+): Promise<Imported> {
   const content = withCurrentPages(await read(file));
   migrateBook(store);
+  const hasWorkedAtPlace = store.pages.some((page) => page === store.bookmark?.page);
   let cells = importAnswers(store, content.answers ?? []);
   for (const { page, cell, work: theirs } of content.cells) {
     const mine = store.cell(page, cell);
@@ -89,9 +99,14 @@ export async function importWork(store: Store, file: Blob): Promise<Imported> {
   const known = new Set(store.solved);
   const solved = [...new Set(content.solved)].filter((id) => !known.has(id));
   store.markSolved(solved);
-  store.bookmark ??= content.bookmark;
   const missions = store.missions.add(content.missions ?? []);
-  return { cells, solved: solved.length, missions, reviews: importReviews(store, content.reviews ?? []) };
+  const imported = { cells, solved: solved.length, missions, reviews: importReviews(store, content.reviews ?? []) };
+  if (!content.bookmark || JSON.stringify(content.bookmark) === JSON.stringify(store.bookmark)) return imported;
+  // A place has no date, but a file that adds nothing to the work in this browser is an older copy of it.
+  const isOlder = hasWorkedAtPlace && !Object.values(imported).some(Boolean);
+  if (isOlder) return { ...imported, place: "kept" };
+  moveTo(content.bookmark);
+  return { ...imported, place: "moved" };
 }
 
 function withCurrentPages(content: Backup): Backup {

@@ -23,7 +23,7 @@ const SHARED_PROGRESS = "progress";
 export interface SavedResult {
   html: string[];
   provenance: Provenance;
-  /** What was known about the cells that it needed, without which it would look out of date. */
+  /** What was known about the cells above it, without which it would look out of date. */
   inputs: Provenance[];
 }
 

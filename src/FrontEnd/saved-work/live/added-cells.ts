@@ -5,6 +5,7 @@ import type { LiveCell } from "../../live/cell";
 import type { Editors } from "../../live/editors";
 import type { Notebook } from "../../live/notebook";
 import { byPosition, type CellWork, type Position } from "../data/model";
+import { workButton } from "../ui";
 import { discardWork } from "../undoing";
 import type { Session } from "./session";
 
@@ -79,7 +80,7 @@ export class AddedCells {
   #addButtons(cell: LiveCell): void {
     if (!cell.data && !this.#taskKeys.has(cell.key)) {
       const properties = { className: "quiet delete-cell", ariaLabel: `Delete ${cell.name}` };
-      cell.tools.append(button("Delete", () => this.#delete(cell), properties));
+      cell.tools.append(workButton("Delete", () => this.#delete(cell), properties));
     }
     const properties = { className: "quiet add-cell", ariaLabel: `Add cell after ${cell.name}` };
     cell.tools.append(button("Add cell", () => this.#addAfter(cell), properties));

@@ -1,9 +1,9 @@
 // Shows a cell's other saved versions next to its code, and lets the reader choose.
-import { button, type Content, element, openAround } from "../../dom";
+import { type Content, element, openAround } from "../../dom";
 import type { LiveCell } from "../../live/cell";
 import type { Notebook } from "../../live/notebook";
 import { type Alternative, unresolved, withChoice, withoutVersion } from "../data/model";
-import { actions, addTopPanel, editView, renderIfChanged } from "../ui";
+import { actions, addTopPanel, editView, renderIfChanged, workButton } from "../ui";
 import { discardWork } from "../undoing";
 import { baseOf } from "./edits";
 import type { Session } from "./session";
@@ -63,5 +63,5 @@ function view(session: Session, cell: LiveCell, version: Alternative): HTMLEleme
   return element("div", { className: "work-panel", role: "group", ariaLabel: `Saved version of ${cell.name}` },
     element("p", {}, element("strong", {}, title), ` ${current} is above, and runs unless you choose this version.`),
     ...editView(version, cell.original),
-    actions(button("Use this version", use), button("Discard it", discard)));
+    actions(workButton("Use this version", use), workButton("Discard it", discard)));
 }

@@ -8,7 +8,7 @@ import { Handoff } from "../data/handoff";
 import { decodeLink, LinkError, type SharedCell } from "../data/link";
 import { type CellWork, withSharedCode } from "../data/model";
 import { Store } from "../data/store";
-import { actions, addNotice, addTopPanel, codeBlock } from "../ui";
+import { actions, addNotice, addTopPanel, codeBlock, workButton } from "../ui";
 import { dismissUndoNotice } from "../undoing";
 import type { AddedCells } from "./added-cells";
 import { baseOf } from "./edits";
@@ -52,7 +52,7 @@ export class SharedCode {
       element("p", {}, element("strong", {}, "Someone shared this code with you."),
         " It isn't part of the book and hasn't run. Trying it doesn't change your saved work."),
       ...cells.flatMap((cell) => [element("p", {}, this.#caption(cell, usable.includes(cell))), codeBlock(cell.code)]),
-      actions(...usable.length > 0 ? [button("Try it", () => this.#tryShared(usable))] : [], close),
+      actions(...usable.length > 0 ? [workButton("Try it", () => this.#tryShared(usable))] : [], close),
     ];
   }
 
@@ -98,7 +98,7 @@ export class SharedCode {
     this.#closePanel();
     this.#notice.replaceChildren(
       element("p", {}, element("strong", {}, title), ` ${explanation}`),
-      actions(button("Back to my work", () => this.#end(false)), button("Keep a copy", () => this.#end(true))));
+      actions(workButton("Back to my work", () => this.#end(false)), workButton("Keep a copy", () => this.#end(true))));
     const target = this.notebook.cells.find(({ key }) => key === cells.at(-1)!.key);
     if (target) goTo(target);
     return target;
@@ -129,6 +129,7 @@ export class SharedCode {
     dismissUndoNotice();
     this.#trying = cells;
     this.#notice.hidden = !trial;
+    this.#notice.replaceChildren();
     this.session.useTrial(trial);
     for (const { root, key } of this.notebook.cells) {
       root.classList.toggle("from-link", cells?.some((shared) => shared.key === key) ?? false);

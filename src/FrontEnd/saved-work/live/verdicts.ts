@@ -2,14 +2,16 @@
 import type { ExerciseSummary } from "../../contract";
 import { element } from "../../dom";
 import type { LiveCell } from "../../live/cell";
-import type { Notebook, Provenance } from "../../live/notebook";
+import type { Notebook } from "../../live/notebook";
 import { withoutReplay } from "../../shared/debugger/replay";
 import type { SavedResult } from "../data/store";
 import { nameOf } from "../page/progress";
 import type { Session } from "./session";
 
-const MAX_SAVED_CHARACTERS = 20_000;
+/** Enough for a verdict with a diagram. */
+const MAX_SAVED_CHARACTERS = 40_000;
 const TRUNCATED = '<pre class="stream">Some output was too long to save. Run the cell to see it.</pre>';
+const VERDICT = '[role="status"]';
 
 export function keepVerdicts(notebook: Notebook, session: Session, exercises: readonly ExerciseSummary[]): void {
   for (const exercise of exercises) {
@@ -23,16 +25,26 @@ function keepVerdict(notebook: Notebook, session: Session, exercise: ExerciseSum
     const saved = session.store.result(session.page, cell.key);
     // While the reader revises an answer, the verdict of the last attempt stays and is marked as out of date.
     const isEarlierAttempt = cell.isEdited && saved?.provenance.hash !== cell.data?.hash;
-    if (saved && (saved.provenance.hash === cell.hash || isEarlierAttempt)) return saved;
-    return session.store.solved.includes(exercise.id) ? "solved" : "original";
+    const isSolved = session.store.solved.includes(exercise.id);
+    const applies = saved && (saved.provenance.hash === cell.hash || isEarlierAttempt);
+    if (applies && !(isSolved && hasLostVerdict(saved))) return saved;
+    return isSolved ? "solved" : "original";
   };
   let shown = JSON.stringify("original");
   // The saved copy may be evicted or shortened, but a result from this visit stays until the code changes.
   let ranWith: string | undefined;
 
+  // Work on another cell may leave the verdict current, which a later visit can tell only from the same findings.
+  const updateInputs = (): void => {
+    const saved = wanted();
+    if (typeof saved === "string" || saved.provenance.signature !== notebook.nodeOf(cell).signature) return;
+    session.store.saveResult(session.page, cell.key, { ...saved, inputs: notebook.findingsUpTo(cell) });
+    shown = JSON.stringify(wanted());
+  };
+  notebook.on("analysis", updateInputs);
   notebook.on("result", (ran, { html, provenance }) => {
-    if (ran !== cell) return;
-    const inputs = inputsOf(notebook, cell);
+    if (ran !== cell) return updateInputs();
+    const inputs = notebook.findingsUpTo(cell);
     session.store.saveResult(session.page, cell.key, { html: bounded(html.map(withoutReplay)), provenance, inputs });
     shown = JSON.stringify(wanted());
     ranWith = provenance.hash;
@@ -49,12 +61,14 @@ function keepVerdict(notebook: Notebook, session: Session, exercise: ExerciseSum
   });
 }
 
-function inputsOf(notebook: Notebook, cell: LiveCell): Provenance[] {
-  return [...notebook.nodeOf(cell).needs].flatMap((node) => {
-    const mutates = notebook.mutationsOf(node);
-    const { signature, hash, symbols } = node;
-    return mutates ? [{ signature, hash, symbols, mutates: [...mutates] }] : [];
-  });
+function hasLostVerdict({ html }: SavedResult): boolean {
+  return html.includes(TRUNCATED) && !html.some(verdictIn);
+}
+
+/** An output's verdict without the diagram and the log that follow it. Empty if it has none. */
+function verdictIn(output: string): string {
+  const verdict = element("template", { innerHTML: output }).content.querySelector(VERDICT);
+  return verdict ? element("div", { className: "out-html" }, verdict).outerHTML : "";
 }
 
 /** The outputs that fit, preferring the last ones because the verdict comes last. */
@@ -62,11 +76,12 @@ function bounded(html: readonly string[]): string[] {
   let room = MAX_SAVED_CHARACTERS;
   const kept: string[] = [];
   for (const output of html.toReversed()) {
-    if (output.length > room) continue;
-    room -= output.length;
-    kept.unshift(output);
+    const part = output.length > room ? verdictIn(output) : output;
+    if (part === "" || part.length > room) continue;
+    room -= part.length;
+    kept.unshift(part);
   }
-  return kept.length < html.length ? [TRUNCATED, ...kept] : kept;
+  return kept.join("") === html.join("") ? kept : [...kept, TRUNCATED];
 }
 
 function solvedEarlier(exercise: ExerciseSummary): HTMLElement {

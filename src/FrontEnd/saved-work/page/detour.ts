@@ -2,6 +2,9 @@
 import { isReturning } from "../../page/folds";
 import type { Store } from "../data/store";
 
+/** The window gets this event when an import has moved the bookmark, which makes the open page a detour. */
+export const PLACE_MOVED = "placemoved";
+
 interface HistoryState {
   isDetour?: boolean;
   sharedLink?: string;
@@ -32,6 +35,10 @@ export function watchDetours(store: Store, page: string, onEnd: () => void): () 
   });
 
   let knownWork = workOn(store, page);
+  addEventListener(PLACE_MOVED, () => {
+    knownWork = workOn(store, page);
+    set(true);
+  });
   store.onChange(() => {
     const earlierWork = knownWork;
     knownWork = workOn(store, page);

@@ -1,11 +1,11 @@
 // Shows saved work that has no place in the chapter, such as an edit of a cell that the book no longer has.
 import type { WorkData } from "../../contract";
-import { button, type Content, element, required } from "../../dom";
+import { type Content, element, required } from "../../dom";
 import { keyOfGuess } from "../../shared/verdict";
 import { editionOf } from "../data/dated-pages";
 import type { CellWork } from "../data/model";
 import type { Store } from "../data/store";
-import { actions, addTopPanel, editView, readQuestions, renderIfChanged } from "../ui";
+import { actions, addTopPanel, editView, readQuestions, renderIfChanged, workButton } from "../ui";
 import { discardWork } from "../undoing";
 
 const ID = "other-saved-work";
@@ -37,7 +37,7 @@ export function showLeftovers(store: Store, page: string, { tasks }: WorkData): 
   const pointer = addTopPanel("leftovers-pointer");
   const panelOf = (key: string, work: CellWork): HTMLElement => {
     const panel = element("div", { className: "work-panel" }, ...describe(key, work), actions(
-      button("Delete", () => discardWork(store, "Deleted some other saved work", () => remove(key, work)))));
+      workButton("Delete", () => discardWork(store, "Deleted some other saved work", () => remove(key, work)))));
     panel.dataset.leftover = key;
     return panel;
   };

@@ -1,13 +1,18 @@
 // The "Your work" menu: download, export, import and reset.
 import type { PageData, WorkData } from "../../contract";
 import { button, element, required } from "../../dom";
-import { exportWork, importWork } from "../data/backup";
+import { exportWork, type Imported, importWork } from "../data/backup";
 import { type NotebookFile, notebookWithWork } from "../data/download";
-import type { Store } from "../data/store";
+import type { Bookmark, Store } from "../data/store";
 import { actions, confirmedButton, count, readJson, saveFile } from "../ui";
 import { discardedList, discardWork } from "../undoing";
+import { PLACE_MOVED } from "./detour";
 
 const HOW_TO_UNDO = " You can undo it in this menu.";
+const PLACES = {
+  moved: " On the front page, Continue now leads to where you were reading.",
+  kept: " Continue still leads to your place in this browser.",
+};
 
 export function addMenu(store: Store, page: string, data: WorkData | undefined): void {
   const summary = element("p", { className: "summary" });
@@ -95,16 +100,24 @@ function importControls(store: Store, status: HTMLElement): HTMLElement[] {
 }
 
 async function importFile(store: Store, file: File): Promise<string> {
+  const moveTo = (place: Bookmark): void => {
+    discardWork(store, "Replaced your place with the imported one", () => { store.bookmark = place; });
+    dispatchEvent(new Event(PLACE_MOVED));
+  };
   try {
-    const { cells, solved, missions, reviews } = await importWork(store, file);
-    if (cells + solved + missions + reviews === 0) return `You already have everything in ${file.name}.`;
-    const parts = [`work on ${count(cells, "cell")}`, count(solved, "solved exercise")];
-    if (missions > 0) parts.push(count(missions, "solved mission"));
-    if (reviews > 0) parts.push(`the review of ${count(reviews, "chapter")}`);
-    return `Imported ${new Intl.ListFormat("en-GB").format(parts)}. Nothing was replaced.`;
+    const imported = await importWork(store, file, moveTo);
+    return describeImport(imported, file) + (imported.place ? PLACES[imported.place] : "");
   } catch (error) {
     return `Nothing was imported from ${file.name}. ${(error as Error).message}`;
   }
+}
+
+function describeImport({ cells, solved, missions, reviews }: Imported, file: File): string {
+  if (cells + solved + missions + reviews === 0) return `You already have all the work in ${file.name}.`;
+  const parts = [`work on ${count(cells, "cell")}`, count(solved, "solved exercise")];
+  if (missions > 0) parts.push(count(missions, "solved mission"));
+  if (reviews > 0) parts.push(`the review of ${count(reviews, "chapter")}`);
+  return `Imported ${new Intl.ListFormat("en-GB").format(parts)}. None of your work was replaced.`;
 }
 
 function downloadNotebook(store: Store, page: string, { tasks }: WorkData): void {

@@ -64,6 +64,8 @@ public sealed partial class EveryStepTests(WrittenBook book)
             if (poll && [...shown, ...noted].some((each) => follows(poll, each))) report("shows what follows an open vote");
             const isPrediction = poll?.checkVisibility() && poll.matches(".cell > *");
             if (isPrediction && !visible(".predict").length) report("has a vote without its prompt");
+            const isSmall = (code) => parseFloat(getComputedStyle(code).fontSize) < 18;
+            if (isPrediction && visible(".code pre").some(isSmall)) report("has a vote on code under 18 px");
             if (poll?.checkVisibility() && poll.querySelector(".right, .instruction strong")) report("marks the answer");
             if (poll?.checkVisibility() && poll.dataset.phase === "revote") unvoted.shift();
             if (visible(".hint, .solution").length || document.querySelector(".host-note").textContent) report("shows help");

@@ -118,6 +118,45 @@ public sealed class PresenterTests(SampleBook book)
     }
 
     [Fact]
+    public async Task Edits_UndoneOrNot_SurviveAReloadAndCanAllBeBroughtBack()
+    {
+        var open = await book.OpenAsync($"{await book.PublishAsync("edits", Chapter())}?present=2");
+        await open.AtAsync("2.0");
+        await open.EditCellAsync("enough", "the fix");
+        await open.Button("Undo changes to Cell 1").ClickAsync();
+        await open.EditCellAsync("enough", "what if");
+
+        await open.Page.ReloadAsync();
+        await open.AtAsync("2.0");
+
+        await Expect(open.Code("enough")).ToHaveTextAsync("what if");
+        foreach (var code in (string[])["the fix", "what if", "the fix"])
+        {
+            await open.Button("Bring other changes back").ClickAsync();
+            await Expect(open.Code("enough")).ToHaveTextAsync(code);
+        }
+
+        await open.PressAsync("Shift+ArrowRight", "3.0");
+        await open.Page.ReloadAsync();
+        await Expect(open.Page.GetByText("Cell 1: the fix")).ToBeVisibleAsync();
+        Assert.Empty(open.Problems);
+    }
+
+    [Fact]
+    public async Task Sections_ByKeys_StartAtTheCurrentOne()
+    {
+        var open = await book.OpenAsync($"{await book.PublishAsync("sections", Chapter())}?present=4");
+        await open.AtAsync("4.0");
+
+        await open.PressAsync("s", "4.0");
+        await Expect(open.Button("Writes")).ToBeFocusedAsync();
+        foreach (var key in (string[])["PageDown", "ArrowDown", "PageUp"])
+            await open.PressAsync(key, "4.0");
+
+        Assert.Contains("Copies", await open.PressAsync("Enter", "6.0"));
+    }
+
+    [Fact]
     public async Task Polls_ByKeyboard_ShowBothVotesOnlyAfterTheSecondAndThenTheAnswer()
     {
         var open = await book.OpenAsync($"{await book.PublishAsync("polls", Chapter())}?present=2");
@@ -234,6 +273,13 @@ public sealed class PresenterTests(SampleBook book)
         await open.PressAsync("Escape", "3.0");
         await Expect(open.Page.Locator("article")).ToBeFocusedAsync();
         await open.Page.EvaluateAsync(ControlPanelTests.ConnectHost);
+        await open.PressAsync("PageUp", "2.2");
+        await open.PressAsync("PageDown", "3.0");
+        await open.PressAsync("ArrowLeft", "3.0");
+        await Expect(panel.GetByAltText("Load 1")).ToBeVisibleAsync();
+        await open.PressAsync("Escape", "3.0");
+        await open.PressAsync("ArrowLeft", "2.2");
+        await open.PressAsync("ArrowRight", "3.0");
         await slider.PressAsync("End");
         await Expect(panel.GetByAltText("Load 3")).ToBeVisibleAsync();
         Assert.Contains("The answer: no", await open.PressAsync("PageDown", "3.1"));
