@@ -1,15 +1,19 @@
-// Brings the result of a check or a fault search into view, because its code can fill a laptop's whole window.
+// Brings the verdict of a check, a fault search or a round into view, because its code can fill a laptop's window.
 import type { ExerciseSummary } from "../contract";
+import type { ControlPanel } from "../shared/controls/panel";
 import type { LiveCell } from "./cell";
 import type { Notebook } from "./notebook";
+import { panelsOf } from "./panels";
 
 /** A reader who scrolls up by more than this has gone back to the text. */
 const NUDGE_PX = 100;
 
+const isPresenting = (): boolean => document.documentElement.dataset.view === "presenter";
+
 export class VerdictScrolling {
   #awaited: { cell: LiveCell; hasMovedOn(): boolean } | undefined;
 
-  constructor(notebook: Notebook, private readonly exercises: readonly ExerciseSummary[]) {
+  constructor(private readonly notebook: Notebook, private readonly exercises: readonly ExerciseSummary[]) {
     notebook.on("result", (cell) => {
       const awaited = this.#awaited;
       if (awaited?.cell !== cell) return;
@@ -20,9 +24,8 @@ export class VerdictScrolling {
 
   /** Whether the page scrolls to this cell's result. The presenter view turns to results by itself. */
   appliesTo({ key, outputs }: LiveCell): boolean {
-    const isPresenting = document.documentElement.dataset.view === "presenter";
     const awaitsGuess = outputs.classList.contains("folded");
-    if (isPresenting || awaitsGuess) return false;
+    if (isPresenting() || awaitsGuess) return false;
     const isExercise = this.exercises.some(({ cell }) => cell === key);
     return isExercise || verdictIn(outputs) !== undefined;
   }
@@ -38,6 +41,15 @@ export class VerdictScrolling {
     await new Promise(requestAnimationFrame);
     await Promise.allSettled([...cell.outputs.querySelectorAll("img")].map((image) => image.decode()));
     if (this.appliesTo(cell)) showVerdict(cell);
+    else this.#roundAfter(cell)?.showVerdict();
+  }
+
+  /** A round's design has no result of its own, and the next cell's panel judges it. */
+  #roundAfter(design: LiveCell): ControlPanel | undefined {
+    const { cells } = this.notebook;
+    const next = cells[cells.indexOf(design) + 1];
+    if (!next || design.outputs.childElementCount > 0 || isPresenting()) return undefined;
+    return (panelsOf(next) as ControlPanel[]).find((panel) => panel.isAttack && panel.checkVisibility());
   }
 }
 

@@ -10,6 +10,7 @@ export const ATTACK_STYLES = `
 .attack button:disabled { color: var(--quiet); border-color: var(--line); }
 .feedback { flex: 1 0 100%; margin: 0; box-sizing: border-box; }
 .feedback:not([data-tone=plain]) { padding: 0.2em 0.5em; font-weight: 700; border-radius: 4px; }
+.attack, .verdict { scroll-margin-bottom: 6em; }
 .attack .feedback { padding-block: 0.2em; }
 .feedback[data-tone=win] { background: light-dark(#d6e8f7, #173247); }
 .feedback[data-tone=partial] { background: light-dark(#fbeec4, #463a14); }
