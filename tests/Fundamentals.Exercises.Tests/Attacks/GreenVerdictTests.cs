@@ -32,6 +32,29 @@ public sealed class GreenVerdictTests
     }
 
     [Fact]
+    public void Verdict_OnABusyDesignWhoseStandbyExpires_IsBreakable()
+    {
+        var verdict = Judge(sim =>
+        {
+            var lastBeat = TimeSpan.Zero;
+            var isStandbyActive = false;
+            sim.AddService("primary", app => app.Every(10.Milliseconds, () => app.Send("standby", app.Now.Ticks)));
+            sim.AddService("standby", app =>
+            {
+                app.Map((long _) => { lastBeat = sim.Now; });
+                app.Every(1.Seconds, () => { isStandbyActive |= IsSilent() && sim.Now < 6.Seconds; });
+            });
+            sim.Eventually("a node is active", () => isStandbyActive || !IsSilent());
+            sim.MustSurvive(Fault.Isolate("primary"));
+            sim.RunFor(20.Seconds);
+
+            bool IsSilent() => sim.Now - lastBeat > 1.Seconds;
+        }, new() { Faults = [FaultKind.Duplicate] });
+
+        Assert.Equal(VerdictKind.Breakable, verdict.Kind);
+    }
+
+    [Fact]
     public void Scenario_WithAMisspelledFaultToSurvive_IsRefused() => Assert.Contains(
         "Primary", Assert.ThrowsAny<Exception>(() => Judge(Job(Fault.Crash("Primary"), "finish"))).Message);
 
