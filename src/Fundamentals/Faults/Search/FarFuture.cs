@@ -19,18 +19,40 @@ internal sealed class FarFuture(AimedSearch search)
     /// <summary>Returns how many events a run may take in all, if it goes on long after the scenario's end.</summary>
     public static long MaxEventsFor(Simulation baseline) => (UsualRunsPerLongRun * baseline.EventCount) + ExtraEvents;
 
-    /// <summary>Runs a very long delay or a very late duplicate, or returns null if it can't afford one.</summary>
-    public Trial? TryVeryLate(Target message, FaultKind kind, params ScheduledFault[] others)
+    /// <summary>Says whether a fault delays a message or its copy for as long as an ordinary fault can last.</summary>
+    public bool CanStretch(ScheduledFault scheduled) => scheduled.Length == search.Scale.Longest
+        && scheduled.Fault is { Aim: not null, Kind: FaultKind.Delay or FaultKind.Duplicate };
+
+    /// <summary>Runs a schedule with its longest delays stretched, or returns null if it can't afford that.</summary>
+    public Trial? TryStretched(FaultSchedule schedule)
     {
         if (CalmReach <= search.Scale.Longest)
             return null;
 
         // Until it arrives, a late message is a lost one, and the retries can make the design busier.
-        var reach = kind is FaultKind.Delay ? ReachWith([message.Aim(FaultKind.Loss), .. others]) : CalmReach;
-        var length = Math.Floor(TimeScale.Min(reach, CalmReach).TotalSeconds).Seconds;
-        return length > search.Scale.Longest
-            ? search.Runs.Try(seed: 1, search.ScheduleOf([message.Aim(kind, length), .. others]), isVeryLate: true)
-            : null;
+        ScheduledFault[] meanwhile =
+        [
+            .. schedule.Faults.Where(fault => !CanStretch(fault)),
+            .. schedule.Faults.Where(fault => CanStretch(fault) && fault.Fault.Kind is FaultKind.Delay).Select(AsLoss),
+        ];
+        var reach = meanwhile is [] ? CalmReach : TimeScale.Min(ReachWith(meanwhile), CalmReach);
+        var length = Math.Floor(reach.TotalSeconds).Seconds;
+        if (length <= search.Scale.Longest)
+            return null;
+        var faults = schedule.Faults.Select(fault => CanStretch(fault) ? fault.WithLength(length) : fault);
+        var stretched = new FaultSchedule(faults)
+        {
+            RunLength = schedule.RunLength,
+            IgnoredRules = schedule.IgnoredRules,
+        };
+        return search.Runs.Try(seed: 1, stretched, isVeryLate: true);
+    }
+
+    private static ScheduledFault AsLoss(ScheduledFault delay)
+    {
+        var (from, to) = (delay.Fault.Nodes[0], delay.Fault.Others[0]);
+        var (message, number) = delay.Fault.Aim.GetValueOrDefault();
+        return delay with { Fault = Fault.Aimed(FaultKind.Loss, from, to, TimeSpan.Zero, message, number) };
     }
 
     private TimeSpan FindCalmReach()

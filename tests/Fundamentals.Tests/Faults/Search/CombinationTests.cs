@@ -7,6 +7,28 @@ namespace Fundamentals.Tests.Faults.Search;
 public sealed class CombinationTests
 {
     [Fact]
+    public void Run_OnlyCrashes_AlsoCrashesTheDatabaseWhileAServiceRestarts()
+    {
+        var search = Searches.RunWithOnly(
+            sim =>
+            {
+                var (starts, failedLoads) = (0, 0);
+                sim.AddDurableService("db", db => db.Map("load", () => { }));
+                sim.AddService("web", web => web.OnStart(async () =>
+                {
+                    var isRestart = ++starts > 1;
+                    var load = await Task.WhenAny(web.Call("db", "load"));
+                    failedLoads += isRestart && load.IsFaulted ? 1 : 0;
+                }));
+                sim.Never("web restarts without its data", () => failedLoads > 0);
+                sim.RunFor(5.Seconds);
+            },
+            FaultKind.Crash);
+
+        Assert.Equal(["web", "db"], search.Schedule.Faults.Select(scheduled => scheduled.Fault.Nodes[0]));
+    }
+
+    [Fact]
     public void Run_ASmallModel_FollowsEveryLossWithEveryLaterLossAndCrash()
     {
         var tried = new HashSet<(Fault, Fault)>();

@@ -63,6 +63,44 @@ public sealed class LongWaitTests
     }
 
     [Fact]
+    public void Run_ALongTimeoutThatHidesARaceOfTwoLateMessages_OutlastsItWithBoth()
+    {
+        var search = Searches.RunWithOnly(
+            sim =>
+            {
+                var (isSoldInParis, isSoldInOslo) = (false, false);
+                var isSoldTwice = false;
+                sim.AddDurableService("Paris", paris => paris.Map("claim", () =>
+                {
+                    isSoldInParis = true;
+                    paris.Send("Oslo", "copy");
+                }));
+                sim.AddDurableService("Oslo", oslo =>
+                {
+                    oslo.Map("copy", () => { isSoldInOslo = true; });
+                    oslo.Map("claim", () => { isSoldTwice = isSoldInParis && !isSoldInOslo; });
+                });
+                sim.AddUser("Ann", ann => ann.Call("Paris", "claim"));
+                sim.AddUser("Bob", after: 2.Seconds, async bob =>
+                {
+                    try
+                    {
+                        await bob.Call("Paris", "claim", 5.Minutes);
+                    }
+                    catch (TimeoutException)
+                    {
+                        await bob.Call("Oslo", "claim");
+                    }
+                });
+                sim.Never("the seat is sold twice", () => isSoldTwice);
+                sim.RunFor(5.Seconds);
+            },
+            FaultKind.Delay);
+
+        Assert.Equal([FaultKind.Delay, FaultKind.Delay], search.Kinds());
+    }
+
+    [Fact]
     public void Run_ACallWithoutATimeout_FailsWithATestThatWaitsForTheUser()
     {
         var search = Searches.Run(sim => Buy(sim, Timeout.InfiniteTimeSpan, polls: false));

@@ -28,7 +28,7 @@ internal sealed class OutagePairs(AimedSearch search, IEnumerable<FaultKind> kin
     {
         if (Permanent.Count == 0 || Search.Runs.Scope is { OneFaultAtATime: true } || !_kinds.Any(Search.Runs.Allows))
             return [];
-        return InTurns([FaultsBeforeOutages(), InTurns(Permanent.Select(FaultsAfter))]).SelectMany(Try);
+        return InTurns([FaultsBeforeOutages(), InTurns(Permanent.Select(FaultsAfter))]).Select(Try);
     }
 
     // A failover is riskiest when the node that takes over has just missed something.
@@ -66,19 +66,11 @@ internal sealed class OutagePairs(AimedSearch search, IEnumerable<FaultKind> kin
         .Select(alike => alike.OrderBy(_ => _random.NextDouble())));
 
     // The other phases don't build on these runs, because the design may rely on the nodes that are left.
-    private IEnumerable<Trial> Try(Aim aim)
+    private Trial Try(Aim aim)
     {
-        var (target, single, outage) = (aim.Target, aim.Fault, aim.Outage!);
-        var pair = outage.At <= target.At ? Search.ScheduleOf(outage, single) : Search.ScheduleOf(single, outage);
-        var trial = Search.Runs.Try(seed: 1, pair);
-        yield return trial;
-
-        // A user who is still waiting has outlasted the delay, and may yet go on without the late message.
-        var isLongestDelay = single.Fault.Kind is FaultKind.Delay && single.Length == Scale.Longest;
-        if (!isLongestDelay || trial.Simulation.Clients.All(user => user.IsFinished))
-            yield break;
-        if (Search.FarFuture.TryVeryLate(target, FaultKind.Delay, outage) is { } later)
-            yield return later;
+        var (single, outage) = (aim.Fault, aim.Outage!);
+        var pair = outage.At <= aim.Target.At ? Search.ScheduleOf(outage, single) : Search.ScheduleOf(single, outage);
+        return Search.Runs.Try(seed: 1, pair);
     }
 
     private sealed record Aim(Target Target, ScheduledFault Fault, int PlaceInMenu, ScheduledFault? Outage);

@@ -49,6 +49,10 @@ internal sealed class MoveMenu(AimedSearch search)
     {
         if (search.Menu.HasWork(step.Node))
             yield return FaultMenu.CrashAfter(step, Scale.Brief);
+
+        // Crashing a database that only responds is like holding its request up, unless the search mustn't do that.
+        if (!search.Menu.HasWork(step.Node) && !search.Runs.Allows(FaultKind.Delay))
+            yield return new(Fault.Crash(step.Node), step.At, Scale.Brief);
         yield return new(Fault.Pause(step.Node), step.At, Scale.Longest);
 
         // Two wrong clocks could differ by more than the design allows.
