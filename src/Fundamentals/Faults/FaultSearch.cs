@@ -118,7 +118,7 @@ public sealed class FaultSearch
         if (Schedule.DescribeMisses(sim) is { } misses)
             sim.Guard.Warnings.Add(cause: "missed faults", misses);
         if (sim.Clients.Any(user => user.Name == _shown.StuckUser && !user.IsFinished))
-            sim.Guard.Warnings.Add(cause: "stuck user", $"{_shown.StuckUser} still hasn't finished when this run ends.");
+            sim.Guard.Warnings.Add(cause: "stuck user", $"{_shown.StuckUser} still hasn't finished in this run.");
         sim.Guard.Warnings.Flush();
         return sim;
     }

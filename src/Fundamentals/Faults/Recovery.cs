@@ -1,6 +1,6 @@
 namespace Fundamentals.Faults;
 
-/// <summary>How far a run goes on after its usual end: until it's done, or has used up the time or the events.</summary>
+/// <summary>How far a run goes on after its usual end: until it's done, or out of time or events.</summary>
 internal sealed record ExtraTime(TimeSpan Length, long Events, Func<Simulation, bool> IsDone);
 
 /// <summary>

@@ -97,7 +97,7 @@ internal static class CalmRun
             throw WentDifferently(first[fact], second[fact]);
     }
 
-    private static IEnumerable<(int Fact, int Position)> ChangedNumbers(List<string> first, IEnumerable<string> other) =>
+    private static IEnumerable<(int Fact, int At)> ChangedNumbers(List<string> first, IEnumerable<string> other) =>
         from facts in first.Zip(other).Index()
         where facts.Item.First != facts.Item.Second
         from position in RandomIds.FindChangedNumbers(facts.Item.First, facts.Item.Second)

@@ -27,7 +27,7 @@ internal static class RandomIds
         return masked.ToString();
     }
 
-    /// <summary>Lists the positions at which two texts have different decimal numbers that are as long as a key.</summary>
+    /// <summary>Lists where two texts have different decimal numbers that are as long as a key.</summary>
     public static IEnumerable<int> FindChangedNumbers(string one, string other) =>
         from position in Enumerable.Range(0, Math.Min(one.Length, other.Length))
         where position == 0 || !char.IsAsciiDigit(one[position - 1])

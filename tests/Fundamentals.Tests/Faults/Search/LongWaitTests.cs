@@ -169,7 +169,7 @@ public sealed class LongWaitTests
         TimeSpan? canceledAt = null;
         sim.AddDurableService("warehouse", warehouse =>
         {
-            warehouse.Map("reserve", () => { isReserved |= canceledAt is null || sim.Now - canceledAt > tombstoneLife; });
+            warehouse.Map("reserve", () => isReserved |= canceledAt is null || sim.Now - canceledAt > tombstoneLife);
             warehouse.Map("cancel", () => { (isReserved, canceledAt) = (false, sim.Now); });
             if (polls)
                 warehouse.Every(1.Seconds, () => { });

@@ -72,7 +72,7 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
         if (longer is not { Error: null, Simulation: var extended } || FindRelapse(extended) is not { } goal)
             return null;
         return $"“{goal}” never settles. {FailureReport.DescribeWhen(schedule)} that never ends, it's met, but false "
-            + $"again at {Code.Words(extended.Now)}. Check that the design doesn't go back to the part that has failed.";
+            + $"again at {Code.Words(extended.Now)}. Check that nothing goes back to the part that has failed.";
     }
 
     // An expiry that is checked only on a read shows only if a user comes after it.

@@ -9,8 +9,8 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
     {
         var lead = Lead(Invariant($"in {runs.Count:N0} runs."));
         var availability = outages.Describe(hasDoubts: doubts.Count > 0);
-        var endings = Coverage.Endings.Describe();
-        return string.Join('\n', [lead, .. availability, .. endings, .. Gaps(), .. DescribePhases(search), .. Limits()]);
+        string[] extent = [.. Gaps(), .. DescribePhases(search), .. Limits()];
+        return string.Join('\n', [lead, .. availability, .. Coverage.Endings.Describe(), .. extent]);
     }
 
     /// <summary>Lists what the pass leaves untested.</summary>
