@@ -62,7 +62,7 @@ public sealed class SavedVerdictTests(LiveEngine engine)
     private static string? ExerciseOf(Cell cell) => CellResults.VerdictsOf([cell]).FirstOrDefault()?.Split(' ')[^1];
 
     private static bool HasDiagram(Cell cell) =>
-        cell.Bundles().Any(bundle => bundle.TextOf(MimeBundle.Html)?.Contains("<img", StringComparison.Ordinal) == true);
+        cell.Bundles().Any(bundle => (bundle.TextOf(MimeBundle.Html) ?? "").Contains("<img"));
 
     private static async Task<string> SolveAsync(OpenPage open, string chapter, string exercise)
     {

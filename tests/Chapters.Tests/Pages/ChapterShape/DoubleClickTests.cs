@@ -160,8 +160,9 @@ public sealed class DoubleClickTests(SampleBook book)
         var open = await book.OpenAsync(book.Live);
         await open.EditCellAsync("enough", "newer");
         var input = open.Page.Locator("#work input[type=file]");
+        var json = await File.ReadAllTextAsync(export, TestContext.Current.CancellationToken);
 
-        await input.EvaluateAsync(ChooseTwice, await File.ReadAllTextAsync(export, TestContext.Current.CancellationToken));
+        await input.EvaluateAsync(ChooseTwice, json);
 
         await Expect(open.Code("enough")).ToHaveTextAsync("newer");
         await Expect(open.Page.Locator(".versions .saved-code")).ToHaveTextAsync(["mine", "first", "second"]);
