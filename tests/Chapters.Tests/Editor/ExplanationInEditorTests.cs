@@ -93,7 +93,8 @@ public sealed class ExplanationInEditorTests
         var texts = cells.Where(cell => cell.Kind == CellKind.Markdown)
             .Select(cell => window.Text.Locator($"course-text[data-key='{cell.Id}']")).ToList();
         var pictures = cells.SelectMany(cell => cell.Outputs).Select(output => PictureOf(window, output)).ToList();
-        var button = await window.ScrollToAsync(texts[0].GetByRole(AriaRole.Button, new() { Name = Explanation.Label }));
+        var button = texts[0].GetByRole(AriaRole.Button, new() { Name = Explanation.Label });
+        await window.ScrollToAsync(button);
         foreach (var text in texts)
             await Expect(text.Locator("p:visible, li:visible")).ToHaveCountAsync(0);
         foreach (var picture in pictures)

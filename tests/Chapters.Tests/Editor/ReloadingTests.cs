@@ -22,14 +22,19 @@ public sealed class ReloadingTests
         await window.PressAtAsync("Copy Stamp", "Control+Home");
         await window.Page.Keyboard.InsertTextAsync("using System.Text;\n");
         await SolveAsync(window);
-        await window.SavedAsync(Chapter, saved => saved.ToJson().Contains("Solved"));
+        await window.SavedAsync(Chapter, saved => saved.Cells.Any(cell => cell.ExecutionCount > 0 && IsExercise(cell)));
 
         await ReloadAsync(window);
 
-        var result = await window.ScrollToAsync(window.Text.Locator(".output:has([role=status])", new() { HasText = "Solved" }));
+        var result = window.Text.Locator(".output:has([role=status])", new() { HasText = "Solved" });
+        await window.Row("The CAP theorem, 1 of 1 solved").WaitForAsync();
+        await result.WaitForAsync(new() { State = WaitForSelectorState.Attached });
+        await window.ScrollToAsync(result);
         // The results above are older than the edit, so their marks show that the notebook has been judged.
         await window.ScrollToAsync(window.Text.Locator(".course-stale").Last, direction: -1);
         await Expect(result.Locator(".course-stale")).ToHaveCountAsync(0);
+
+        static bool IsExercise(Cell cell) => cell.Source.Contains(Check);
     }
 
     [Fact]
@@ -47,7 +52,8 @@ public sealed class ReloadingTests
             .Save(Path.Combine(server.Workspace, name));
         var window = await server.OpenAsync(name);
         await window.WaitForKernelAsync();
-        await window.CommandAsync("Notebook: Run All");
+        await window.Line("6 * 7").ClickAsync();
+        await window.Button("Run All").First.ClickAsync();
         await window.SavedAsync(name, saved => !saved.Cells[^1].Outputs.IsEmpty);
         await window.PressAtAsync("6 * 7", "End");
         await window.Page.Keyboard.InsertTextAsync(" + 1");
@@ -58,8 +64,8 @@ public sealed class ReloadingTests
 
         await window.PressAtAsync("6 * 7", "End");
         await window.Page.Keyboard.InsertTextAsync(" + 2");
-        await window.Text.Locator(".output:has(.course-stale)", new() { HasText = "42" }).WaitForAsync();
-        await Expect(window.Text.Locator(".course-stale")).ToHaveCountAsync(1);
+        await window.Page.Locator(".code-cell-row.focused").GetByText("Out of date").WaitForAsync();
+        await Expect(window.Page.Locator(".code-cell-row", new() { HasText = "Out of date" })).ToHaveCountAsync(1);
 
         static JsonObject WithId(JsonObject cell, string id)
         {
@@ -81,7 +87,7 @@ public sealed class ReloadingTests
 
         File.Move($"{colors}.away", colors);
         await error.ClickAsync();
-        await window.CommandAsync("Notebook: Execute Cell");
+        await window.Page.Locator(".code-cell-row.focused .run-button-container .action-label").First.ClickAsync();
 
         await window.Text.Locator("control-panel img").First.WaitForAsync();
     }
@@ -97,7 +103,7 @@ public sealed class ReloadingTests
 
     private static async Task SolveAsync(EditorWindow window)
     {
-        var text = window.Text.Locator("course-text", new() { HasText = "break the heartbeat store" });
+        var text = window.Text.Locator("course-text", new() { HasText = "Ann buys in Paris at" });
         var help = await window.ScrollToAsync(text.Locator(".exercise-help"));
         await help.GetByRole(AriaRole.Button, new() { Name = "Show solution" }).ClickAsync();
         var solution = await help.Locator(".solution pre").InnerTextAsync();

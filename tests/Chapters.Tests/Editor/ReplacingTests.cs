@@ -98,7 +98,8 @@ public sealed class ReplacingTests
     private static async Task<EditorWindow> OpenEarlierChapterAsync(CodeServer server)
     {
         await server.InstallAsync();
-        File.WriteAllText(Path.Combine(server.Workspace, Chapter), Release.ReadFile(EarlierRelease, $"workspace/{Chapter}"));
+        var earlier = Release.ReadFile(EarlierRelease, $"workspace/{Chapter}");
+        File.WriteAllText(Path.Combine(server.Workspace, Chapter), earlier);
         File.Copy(Release.PathOf($"{EarlierRelease}.answers.json"), Path.Combine(server.Workspace, ".answers.json"));
         Assert.NotNull(AnswersOf(server, Chapter));
         server.BindKeys(
@@ -136,13 +137,17 @@ public sealed class ReplacingTests
     }
 
     // With a real mouse, a slow machine could finish the first click's action before the second.
-    private static Task ClickTwiceAsync(ILocator button) => button.EvaluateAsync("button => { button.click(); button.click(); }");
+    private static async Task ClickTwiceAsync(ILocator button) =>
+        await button.EvaluateAsync("button => { button.click(); button.click(); }");
 
     private static NotebookDocument Load(CodeServer server, string name) =>
         NotebookDocument.Load(Path.Combine(server.Workspace, name));
 
-    private static string? AnswersOf(CodeServer server, string name) =>
-        JsonNode.Parse(File.ReadAllText(Path.Combine(server.Workspace, ".answers.json")))!["notebooks"]![name]?.ToJsonString();
+    private static string? AnswersOf(CodeServer server, string name)
+    {
+        var answers = JsonNode.Parse(File.ReadAllText(Path.Combine(server.Workspace, ".answers.json")))!;
+        return answers["notebooks"]![name]?.ToJsonString();
+    }
 
     private static List<string> SourcesOf(NotebookDocument notebook) => [.. notebook.Cells.Select(cell => cell.Source)];
 

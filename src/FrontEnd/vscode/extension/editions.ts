@@ -6,7 +6,8 @@ import { metadataOf } from "./cells";
 import { isEarlierVersion } from "./earlier-version";
 import { fileOf, originalOf } from "./workspace";
 
-const pathOf = (edition: string): string => fileOf(`.fundamentals/editions/${encodeURIComponent(edition)}.ipynb`).fsPath;
+const pathOf = (edition: string): string =>
+  fileOf(`.fundamentals/editions/${encodeURIComponent(edition)}.ipynb`).fsPath;
 
 export function keepEdition(notebook: vscode.NotebookDocument, context: vscode.ExtensionContext): void {
   const original = originalOf(context, notebook);

@@ -27,7 +27,8 @@ const loadDarkColors = loaderOf("dark-colors.json", async (url) =>
   document.head.append(element("script", { type: "application/json", id: "dark-colors" }, await fetchText(url))));
 
 /** charts.js reads the colors as it starts. */
-const loadFiles = (): Promise<unknown> => Promise.all([loadStyles(), loadPlotlySubset(), loadDarkColors().then(loadCharts)]);
+const loadFiles = (): Promise<unknown> =>
+  Promise.all([loadStyles(), loadPlotlySubset(), loadDarkColors().then(loadCharts)]);
 
 export const activate: ActivationFunction = (context) => {
   const plain = (html: string): string => new DOMParser().parseFromString(html, "text/html").body.textContent;

@@ -10,5 +10,6 @@ export function hideOutputs(ids: string[]): void {
     ${outputs}::before {
       content: "${NOTE}"; font-family: var(--vscode-font-family); color: var(--vscode-descriptionForeground);
     }`);
-  if (!document.adoptedStyleSheets.includes(sheet)) document.adoptedStyleSheets = [...document.adoptedStyleSheets, sheet];
+  const adopted = document.adoptedStyleSheets;
+  if (!adopted.includes(sheet)) document.adoptedStyleSheets = [...adopted, sheet];
 }

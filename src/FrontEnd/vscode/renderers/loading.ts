@@ -1,9 +1,9 @@
-// Loads the renderers' own files. VS Code serves them through its window, where a request can time out on a busy machine.
+// Loads the renderers' own files. VS Code's window serves them, so a request can time out on a busy machine.
 const ATTEMPTS = 3;
 
 const urlOf = (name: string): string => new URL(name, import.meta.url).href;
 
-/** Returns a function that loads a file once. It makes a few attempts, and after a failure, the next call starts anew. */
+/** Returns a function that loads a file once. If a few attempts fail, the next call starts anew. */
 export function loaderOf<Result>(name: string, load: (url: string) => Promise<Result>): () => Promise<Result> {
   let loading: Promise<Result> | undefined;
   const attempt = (number: number): Promise<Result> => load(urlOf(name)).catch((cause: unknown) => {
