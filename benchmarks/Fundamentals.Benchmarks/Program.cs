@@ -72,8 +72,8 @@ switch (args)
     case ["live", var chromium, .. var notebooks]:
         await LiveCosts.PrintAsync(chromium, notebooks);
         return;
-    case ["verdict", var chromium, var book]:
-        await AttackCosts.PrintAsync(chromium, book);
+    case ["verdict", var chromium, var book, .. var attacks]:
+        await AttackCosts.PrintAsync(chromium, book, attacks);
         return;
     case ["route-repairs", var release, .. var chromium]:
         await new CourseCosts(release, chromium.FirstOrDefault()).PrintRepairsAsync();

@@ -7,6 +7,7 @@ internal sealed class AttackCosts(IPage page, ICDPSession processes)
 {
     private const int Rounds = 3;
     private const float PatienceMs = 120_000;
+    private const double IdleCpuShare = 0.05;
 
     // Holds back a request for a verdict and all that follow it, so that no other cell's run is counted.
     private const string HoldVerdicts = """
@@ -57,13 +58,14 @@ internal sealed class AttackCosts(IPage page, ICDPSession processes)
         new("12-messages", "tuesday", "payment", "4.Milliseconds", "3.Milliseconds"),
     ];
 
-    public static async Task PrintAsync(string chromium, string book)
+    /// <summary>Times the attacks with the given cell IDs, or else all of them.</summary>
+    public static async Task PrintAsync(string chromium, string book, string[] attacks)
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium });
         var processes = await browser.NewBrowserCDPSessionAsync();
         Console.WriteLine("| Attack | Verdict | First, CPU s | Median, CPU s |\n|---|---|--:|--:|");
-        foreach (var edit in Edits)
+        foreach (var edit in Edits.Where(edit => attacks is [] || attacks.Contains(edit.Attack)))
         {
             // A page of its own, because an earlier edit would make other rounds ask for verdicts too.
             var page = await browser.NewPageAsync(new() { ReducedMotion = ReducedMotion.Reduce });
@@ -100,7 +102,7 @@ internal sealed class AttackCosts(IPage page, ICDPSession processes)
             await page.Keyboard.InsertTextAsync($"{code}\nconst int Round{round} = 0;");
             await design.Locator(".run").ClickAsync();
             await page.WaitForFunctionAsync("() => window.held.length > 0");
-            var before = await CpuSecondsAsync();
+            var before = await CpuSecondsWhenIdleAsync();
             await page.EvaluateAsync("() => window.held[0]()");
             await verdict.Filter(new() { HasNotText = "Trying" }).WaitForAsync();
             seconds.Add(await CpuSecondsAsync() - before);
@@ -110,6 +112,20 @@ internal sealed class AttackCosts(IPage page, ICDPSession processes)
         var tone = await verdict.GetAttributeAsync("data-tone");
         var median = seconds.Order().ElementAt(Rounds / 2);
         Console.WriteLine($"| {edit.Chapter} {edit.Attack} | {tone} | {seconds[0]:F2} | {median:F2} |");
+    }
+
+    // A new page prepares the editor and saves the book for offline use, which isn't the verdict's cost.
+    private async Task<double> CpuSecondsWhenIdleAsync()
+    {
+        var latest = await CpuSecondsAsync();
+        while (true)
+        {
+            var earlier = latest;
+            await Task.Delay(TimeSpan.FromSeconds(1));
+            latest = await CpuSecondsAsync();
+            if (latest - earlier < IdleCpuShare)
+                return latest;
+        }
     }
 
     private async Task<double> CpuSecondsAsync()
