@@ -24,6 +24,8 @@ public sealed class PermanentFaultTests
         var search = FaultSearch.Run(sim => FinishJob(sim, name));
 
         Assert.Contains("the job is done", search.Failure);
+        Assert.Equal([Endings[name].Fault], search.Schedule.Faults.Select(scheduled => scheduled.Fault));
+        Assert.Equal([Endings[name].Fault], search.Replay(sim => FinishJob(sim, name)).Faults.Active);
     }
 
     [Theory]
