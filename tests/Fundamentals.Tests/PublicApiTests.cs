@@ -21,7 +21,9 @@ public sealed class PublicApiTests
         if (Environment.GetEnvironmentVariable(Accept) == "1")
             File.WriteAllLines(listed, actual);
 
-        Assert.Null(FirstDifference(File.ReadAllLines(listed), actual));
+        // Assert.Null would cut off the advice.
+        if (FirstDifference(File.ReadAllLines(listed), actual) is { } difference)
+            Assert.Fail(difference);
     }
 
     [Fact]
