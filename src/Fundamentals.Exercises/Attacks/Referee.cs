@@ -23,6 +23,9 @@ internal sealed class Referee
         RequireSparedNames();
     }
 
+    /// <summary>Gets the fault search's budget. The <c>verdict</c> benchmark shows what it costs in a browser.</summary>
+    public long EventsPerPhase { get; init; } = 10_000;
+
     public Invariants? Rules => _scenarios[0].Calm.Simulation.Trace.Invariants;
 
     public bool FailsWithoutFaults => _scenarios.Exists(scenario => scenario.Calm.Failure is not null);
@@ -45,7 +48,7 @@ internal sealed class Referee
     // The verdict and "Show me" share these runs, and one failure is enough for both.
     private List<(AttackedScenario Scenario, ScopedSearch Search)> FailedSearches => field ??=
     [
-        .. _scenarios.Select(scenario => (scenario, Search: scenario.Search(RoundScope.Of(scenario, _options))))
+        .. _scenarios.Select(scenario => (scenario, Search: Search(scenario)))
             .Where(each => each.Search.HasFailed)
             .Take(1),
     ];
@@ -74,6 +77,9 @@ internal sealed class Referee
         var starts = RoundScope.MovesUsers(_options) ? "" : " Every user started on time.";
         return $"Its rules hold under {menu.Coverage}, and in a short fault search.{starts}";
     }
+
+    private ScopedSearch Search(AttackedScenario scenario) =>
+        scenario.Search(RoundScope.Of(scenario, _options, EventsPerPhase));
 
     private void RequireSparedNames()
     {

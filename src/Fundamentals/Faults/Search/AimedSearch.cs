@@ -103,7 +103,9 @@ internal sealed class AimedSearch
             [.. faults.DistinctBy(each => each.Fault.Kind is FaultKind.Delay ? each.WithLength(default) : each)];
         string[] ignoredRules = [.. all.SelectMany(Starts.RulesUpsetBy)];
         var trial = Runs.Try(seed, new FaultSchedule(all) { RunLength = Scale.RunLength, IgnoredRules = ignoredRules });
-        if (seed == 1 && trial.Failure is null)
+
+        // Faults outside a scope aren't run, and give the baseline back.
+        if (seed == 1 && trial.Failure is null && trial.Simulation != Baseline)
             _situations.Observe(trial.Simulation, all);
         return trial;
     }
