@@ -98,7 +98,7 @@ public sealed class FailureFindingsTests
     {
         var picture = Draw(Failover, new ScheduledFault(Fault.Pause("primary"), 2.Seconds));
 
-        Assert.StartsWith("standby runs", Assert.Single(picture.RedSentences));
+        Assert.StartsWith("standby wakes up", Assert.Single(picture.RedSentences));
     }
 
     [Fact]

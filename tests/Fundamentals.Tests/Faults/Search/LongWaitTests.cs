@@ -30,7 +30,7 @@ public sealed class LongWaitTests
             FaultKind.Delay);
 
         search.AssertPassed();
-        Assert.DoesNotContain("Some messages were", $"{search}");
+        Assert.DoesNotContain("some messages were", $"{search}");
     }
 
     [Fact]

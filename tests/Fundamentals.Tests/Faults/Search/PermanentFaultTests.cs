@@ -287,6 +287,21 @@ public sealed class PermanentFaultTests
     }
 
     [Fact]
+    public void Run_AServedUserWhoseResultReadsLikeAnError_KeepsItsOwnEnding()
+    {
+        var search = Search(sim =>
+        {
+            sim.AddDurableService("lock", service => service.Map("take", () => false));
+            sim.AddUser("Ida", async ida => await ida.Call<bool>("lock", "take") ? "has the lock" : "is refused");
+            sim.Never("time runs backward", () => sim.Now < TimeSpan.Zero);
+            sim.RunFor(10.Seconds);
+        });
+
+        Assert.Contains("Ida is refused", $"{search}");
+        Assert.Contains("Ida gets a timeout or error", $"{search}");
+    }
+
+    [Fact]
     public void Run_AWipeOfANodeThatNeverRestarts_IsNotReported()
     {
         var search = Search(sim =>

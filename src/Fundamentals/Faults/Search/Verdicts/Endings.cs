@@ -97,7 +97,8 @@ internal sealed class Endings
     private static string Shorten(string text) =>
         (text.Length > MaxTextLength ? $"{text[..MaxTextLength]}…" : text).ReplaceLineEndings(" ");
 
-    private static string Describe(Client user) => Responses.DescribesFailedCall(user.Result) ? Fails : user.Result;
+    private static string Describe(Client user) =>
+        user.IsServed is false && Responses.DescribesFailedCall(user.Result) ? Fails : user.Result;
 
     private static Part Describe(Node node) => node.Service is { App.HasLostMemory: true }
         ? new(node.Name, "is down")

@@ -143,7 +143,7 @@ internal sealed class OutageReport(AimedSearch search, Overtime overtime)
     {
         if (!SurvivesAnyOne)
             return ListConditions(Required);
-        const string AnyOne = "any one node stays down or any one link stays cut";
+        const string AnyOne = "any one node stays down or any one link between nodes stays cut";
         var beyondThose = Required.FindAll(fault => !Kinds.Contains(fault.Kind) || SubjectsOf(fault) is []);
         return beyondThose.Count == 0 ? AnyOne : $"{AnyOne}, or if {ListConditions(beyondThose)}";
     }

@@ -68,10 +68,10 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
         var readsWrongClocks = runs.Allows(FaultKind.Skew) && calm.Trace.Nodes.Any(Coverage.HasReadClock);
         var clocks = readsWrongClocks ? $" Clocks were up to {Code.Words(Coverage.LargestSkew)} off." : "";
         var longest = Code.Words(Coverage.LongestFault);
-        var untested = Coverage.LatestMessage == TimeSpan.Zero
-            ? "timeout or lease is untested."
-            : $"lease is untested. Some messages were up to {FaultWords.Duration(Coverage.LatestMessage)} late.";
-        return $"Temporary faults lasted up to {longest}, so a longer {untested}{clocks}";
+        var beyondThat = Coverage.LatestMessage == TimeSpan.Zero
+            ? "so a longer timeout or lease is untested."
+            : $"and some messages were up to {FaultWords.Duration(Coverage.LatestMessage)} late.";
+        return $"Temporary faults lasted up to {longest}, {beyondThat}{clocks}";
     }
 
     private IEnumerable<string> Limits()
