@@ -9,7 +9,7 @@ namespace Fundamentals.Cli.Tests.Workspaces;
 public sealed class CourseBuildTests : IDisposable
 {
     private const string Project = """
-        <Project>
+        <Project DefaultTargets="Build">
           <Target Name="Restore" />
           <Target Name="Build">
             <WriteLinesToFile File="../../artifacts/bin/$(MSBuildProjectName)/library.dll" Lines="built" />
