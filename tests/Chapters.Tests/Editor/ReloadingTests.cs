@@ -30,9 +30,13 @@ public sealed class ReloadingTests
         await window.Row("The CAP theorem, 1 of 1 solved").WaitForAsync();
         await result.WaitForAsync(new() { State = WaitForSelectorState.Attached });
         await window.ScrollToAsync(result);
-        // The results above are older than the edit, so their marks show that the notebook has been judged.
-        await window.ScrollToAsync(window.Text.Locator(".course-stale").Last, direction: -1);
-        await Expect(result.Locator(".course-stale")).ToHaveCountAsync(0);
+        // A mark that comes and goes with an edit shows that the result has been judged.
+        var mark = result.Locator(".course-stale");
+        await window.PressAtAsync(Check, "Home", direction: -1);
+        await window.Page.Keyboard.InsertTextAsync("x");
+        await mark.WaitForAsync(new() { State = WaitForSelectorState.Attached });
+        await window.Page.Keyboard.PressAsync("Backspace");
+        await mark.WaitForAsync(new() { State = WaitForSelectorState.Detached });
 
         static bool IsExercise(Cell cell) => cell.Source.Contains(Check);
     }
