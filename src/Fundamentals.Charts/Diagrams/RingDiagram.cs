@@ -26,10 +26,11 @@ public sealed record RingPanel(string Heading, IReadOnlyList<RingPoint> Points)
 /// <remarks>It's too tall for a projector to enlarge much, so it has no small text.</remarks>
 public static class RingDiagram
 {
-    private const int MaxPoints = 2000;
-    private const int MaxMarkedPoints = 60;
+    internal const int MaxPoints = 2000;
+    internal const int MaxMarkedPoints = 60;
+    internal const double Radius = 120;
+
     private const int MaxLabeledPoints = 20;
-    private const double Radius = 120;
     private const double RowHeight = 21;
 
     /// <summary>Draws the rings side by side.</summary>
@@ -58,8 +59,15 @@ public static class RingDiagram
         return canvas.ToDiagram(bottom, rings.Select(ring => ring.Describe()));
     }
 
+    /// <summary>Marks and labels a ring's points, if they are few enough.</summary>
+    internal static void DrawPoints(Canvas canvas, NodeColors colors, IReadOnlyList<RingPoint> points, Spot center) =>
+        new Ring(canvas, colors, new("", points), center).DrawPoints();
+
     // Places on the ring are measured in turns, clockwise from the top.
-    private static double TurnOf(ulong position) => position / (double)ulong.MaxValue;
+    internal static double TurnOf(ulong position) => position / (double)ulong.MaxValue;
+
+    internal static Spot At(Spot center, double turn, double radius) =>
+        new(center.X + (radius * double.SinPi(2 * turn)), center.Y - (radius * double.CosPi(2 * turn)));
 
     private static List<RingPoint> Sorted(IEnumerable<RingPoint> points)
     {
@@ -168,8 +176,7 @@ public static class RingDiagram
         private Ink InkOf(string node) =>
             _inks.TryGetValue(node, out var ink) ? ink : _inks[node] = new(colors[node], DarkPalette.Of(colors[node]));
 
-        private Spot At(double turn, double radius) =>
-            new(center.X + (radius * double.SinPi(2 * turn)), center.Y - (radius * double.CosPi(2 * turn)));
+        private Spot At(double turn, double radius) => RingDiagram.At(center, turn, radius);
 
         // An arc is a chain of short lines, which overlap so that no seam shows.
         private void DrawArc(double from, double to, double radius, Ink ink, double thickness)
@@ -182,7 +189,7 @@ public static class RingDiagram
         private void DrawDot(Spot at, double radius, Ink fill, Ink line) =>
             canvas.Rectangle(new(at.X - radius, at.Y - radius, 2 * radius, 2 * radius), fill, line, radius);
 
-        private void DrawPoints()
+        public void DrawPoints()
         {
             var points = Sorted(_points.Union(panel.Before).Take(MaxMarkedPoints + 1));
             if (points.Count > MaxMarkedPoints)

@@ -89,7 +89,8 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
     [Theory]
     [InlineData("ash", "ash crashes, and the others cope")]
     [InlineData("oak", "oak crashes, and takes down the whole cluster")]
-    [InlineData("oak", "birch is overloaded")]
+    [InlineData("oak", "(2) birch inherits 6% and crashes, overloaded at 41%")]
+    [InlineData("oak", "(5) ash inherits 87% and crashes")]
     public async Task Round2_SpreadsEvenFromTheSmallestNode(string victim, string result)
     {
         await chapter.RunCellsAsync("crash-design", "crash-attack");
