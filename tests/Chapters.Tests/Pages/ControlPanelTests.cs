@@ -60,6 +60,35 @@ public sealed class ControlPanelTests(SampleBook book)
     }
 
     [Fact]
+    public async Task Move_ThatAddsAVerdictAndATallerResult_KeepsThePicturesScale()
+    {
+        var state = JsonNode.Parse("""
+            { "version": 1, "hasFailed": false,
+              "outputs": [{ "image/svg+xml": "<svg xmlns='http://www.w3.org/2000/svg' width='600' height='480'></svg>",
+                            "text/plain": "Tall" }],
+              "inputs": [{ "name": "Load", "kind": "slider", "options": ["1", "2"], "start": 0, "value": 0 }] }
+            """)!;
+        var cell = Cell("load", "Interact(Draw);", Output("application/vnd.fundamentals.controls+json", state));
+        var open = await book.OpenAsync(await book.PublishAsync("held", Of(Markdown("# Load\n\nA sample."), cell)));
+        var panel = open.Page.Locator("control-panel");
+        await Expect(panel.GetByRole(AriaRole.Slider)).ToBeEnabledAsync();
+        await open.Page.EvaluateAsync(ConnectHost);
+        var width = (await panel.Locator("diagram-view .whole").BoundingBoxAsync())!.Width;
+
+        await panel.GetByRole(AriaRole.Slider).PressAsync("End");
+        await Expect(panel.GetByAltText("Load 2")).ToBeAttachedAsync();
+        await panel.EvaluateAsync("""
+            async panel => {
+              panel.shadowRoot.querySelector(".inputs").style.paddingBottom = "150px";
+              panel.querySelector("diagram-view").style.paddingBottom = "150px";
+              for (let frame = 0; frame < 3; frame++) await new Promise(requestAnimationFrame);
+            }
+            """);
+
+        Assert.Equal(width, (await panel.Locator("diagram-view .whole").BoundingBoxAsync())!.Width);
+    }
+
+    [Fact]
     public async Task TallPicture_FitsWithItsControls_AndOnceEnlargedStaysSo()
     {
         var state = JsonNode.Parse("""

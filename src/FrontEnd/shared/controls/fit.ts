@@ -13,10 +13,14 @@ const MIN_WIDTH = 640;
 
 export class Fit {
   readonly button = button("Enlarge", () => this.#toggle(), { hidden: true });
-  /** It only falls from move to move, so that a picture's axes hold still. */
+  /** A move keeps the scale of the code's first result, so that the axes hold still and a win is no smaller. */
   #percent = 100;
-  /** The size of the inputs that the percentage was found for. */
-  #size = "";
+  #hasMoved = false;
+  /** The panel's width, and whether its outcome map is open. */
+  #layout = "";
+  /** Without the verdict and the chips that later results add, which are no reason to shrink the picture. */
+  #inputsHeight = 0;
+  #isFirstResult = true;
   #isEnlarged = false;
   /** Opening a description or stepping through a diagram adds text, which is no reason to shrink the picture. */
   #isInUse = false;
@@ -34,7 +38,9 @@ export class Fit {
   /** Call it after the result has been replaced. */
   update(isNewCode: boolean): void {
     this.#isInUse = false;
-    if (isNewCode) this.#size = "";
+    this.#isFirstResult = false;
+    this.#hasMoved = !isNewCode;
+    if (isNewCode) this.#restart();
     this.#apply();
   }
 
@@ -44,23 +50,33 @@ export class Fit {
     this.update(true);
   }
 
+  #restart(): void {
+    this.#percent = 100;
+    this.result.parentElement!.style.minHeight = "";
+  }
+
   #apply(): void {
     const [width, area] = [this.panel.offsetWidth, this.result.parentElement!.style];
-    const size = (): string => `${width} ${this.inputs.offsetHeight}`;
-    if (size() !== this.#size) [this.#percent, area.minHeight] = [100, ""];
+    const layout = `${width} ${this.inputs.querySelector(".map") !== null}`;
+    const isStillLoading = this.#isFirstResult && this.inputs.offsetHeight !== this.#inputsHeight;
+    const isNewLayout = layout !== this.#layout || isStillLoading;
+    if (isNewLayout) this.#restart();
     else if (this.#isInUse) return;
+    const inputsHeight = (): number => isNewLayout ? this.inputs.offsetHeight : this.#inputsHeight;
     // The presenter view sizes pictures itself.
     const hasRoom = width >= MIN_WIDTH && getComputedStyle(this.panel).getPropertyValue("--own-fit") === "";
     const shrinks = hasRoom && !this.#isEnlarged && this.panel.querySelector("diagram-view, .chart") !== null;
-    const room = (): number => shrinks ? MAX_HEIGHT - this.inputs.offsetHeight - GAP : Infinity;
+    const room = (): number => shrinks ? MAX_HEIGHT - inputsHeight() - GAP : Infinity;
     this.result.classList.toggle("flowing", shrinks && this.panel.childElementCount > 1);
     for (;; this.#percent -= 2) {
       this.#scale();
       this.button.hidden = !hasRoom || (this.#percent === 100 && !this.#isEnlarged);
       const allowed = this.#percent === 100 ? room() * SLACK : room();
-      if (this.#percent <= MIN_PERCENT || this.result.offsetHeight <= allowed) break;
+      const isSettled = this.#hasMoved && !isNewLayout;
+      if (isSettled || this.#percent <= MIN_PERCENT || this.result.offsetHeight <= allowed) break;
     }
-    this.#size = size();
+    this.#layout = layout;
+    this.#inputsHeight = inputsHeight();
     // The area only grows, so that the text below doesn't jump while the reader drags.
     const tallest = Math.max(parseFloat(area.minHeight) || 0, this.result.offsetHeight);
     area.minHeight = `${shrinks ? Math.min(MAX_HEIGHT, tallest) : tallest}px`;
