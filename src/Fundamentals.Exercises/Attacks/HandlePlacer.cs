@@ -19,16 +19,28 @@ internal sealed class HandlePlacer(LifelineMap map)
     // From the middle of a line to just outside its bar.
     private const double BesideBar = 17;
 
-    // Where a handle goes along its arrow or bar, from the most to the least natural place.
+    // A circle's radius with its outline, at the picture's natural size.
+    private const double Radius = 7;
+
+    // The distance between the places that are tried along an arrow.
+    private const double Stride = 7;
+
+    // Where a handle goes along its bar, from the most to the least natural place.
     private static readonly double[] Shares = [0.5, 0.4, 0.6, 0.3, 0.7, 0.2, 0.8, 0.12, 0.88];
 
     private readonly List<Spot> _centers = [];
 
-    /// <summary>Chooses a place on an arrow, away from any other that crosses it.</summary>
+    /// <summary>
+    /// Chooses a place on an arrow, between the lines that it crosses and clear of every other arrow. If there is none,
+    /// the arrow gets no handle, because one that seems to belong to something else would mislead.
+    /// </summary>
     public Spot? PlaceOnArrow(Leg arrow, List<Leg> arrows)
     {
         var others = arrows.FindAll(other => other != arrow && IsNear(other, arrow));
-        return Take(PlacesOn(arrow), others);
+        var clear = PlacesFromMiddle(arrow).FindAll(place =>
+            map.Lanes.All(lane => Distance(place, lane) >= Radius)
+            && others.TrueForAll(other => Distance(place, other) >= MinRoom));
+        return Take(clear, others);
     }
 
     /// <summary>Chooses a place on a part of a node's line, or beside it if a label is in the way.</summary>
@@ -45,6 +57,18 @@ internal sealed class HandlePlacer(LifelineMap map)
     public Handle HandleAt(Spot center) => new(center, RoomAt(center, _centers.FindAll(other => other != center)));
 
     private static List<Spot> PlacesOn(Leg line) => [.. Shares.Select(share => line.From.Toward(line.To, share))];
+
+    private static List<Spot> PlacesFromMiddle(Leg arrow)
+    {
+        List<Spot> places = [arrow.From.Toward(arrow.To, 0.5)];
+        for (var offset = Stride; offset < (arrow.Length / 2) - Radius; offset += Stride)
+        {
+            places.Add(arrow.From.Toward(arrow.To, 0.5 + (offset / arrow.Length)));
+            places.Add(arrow.From.Toward(arrow.To, 0.5 - (offset / arrow.Length)));
+        }
+
+        return places;
+    }
 
     private static bool IsNear(Leg one, Leg other) =>
         Math.Min(one.From.X, one.To.X) < Math.Max(other.From.X, other.To.X) + MaxRoom

@@ -51,6 +51,24 @@ public sealed class CourseAttackTests
         }
     }
 
+    [Theory]
+    [MemberData(nameof(Attacks))]
+    public async Task Handles_AfterAnyOneClick_SitByTheirOwnArrows(string name)
+    {
+        var attack = CourseAttacks.All.Single(each => each.Name == name);
+        using var chapter = new EditedChapter(attack);
+        var calm = await chapter.RunAsync(attack.HugeWait with { Replacement = attack.HugeWait.Find });
+
+        var mistakes = new ShownHandles(calm).Mistakes().ToList();
+        foreach (var (text, pick) in calm.Offers)
+        {
+            var run = await calm.AddAsync(pick);
+            mistakes.AddRange(new ShownHandles(run).Mistakes().Select(mistake => $"After {text}: {mistake}"));
+        }
+
+        Assert.True(mistakes is [], string.Join('\n', mistakes));
+    }
+
     /// <summary>Runs an attack after the cells that only define things.</summary>
     private sealed class EditedChapter(CourseAttack attack) : IDisposable
     {

@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Xml.Linq;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Session;
 
@@ -20,9 +21,13 @@ internal sealed class ShownAttack(ShownControls controls)
 
     /// <summary>Gets the menu, with entries such as "“OK” from Payments to Shop, at 20 ms: Lose it".</summary>
     public IEnumerable<(string Text, string Pick)> Offers =>
-        from spot in Board["spots"]!.AsArray()
+        from spot in Spots
         from offer in spot!["offers"]!.AsArray()
         select ($"{spot["text"]}: {offer!["text"]}", $"{offer["pick"]}");
+
+    public XElement Svg => controls.Svg;
+
+    public JsonArray Spots => Board["spots"]!.AsArray();
 
     private JsonObject Board => controls.Attack!.Board ?? throw new InvalidOperationException(controls.Text);
 

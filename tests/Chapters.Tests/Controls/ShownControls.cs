@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using System.Xml.Linq;
 using Fundamentals.Notebooks.Controls;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Session;
@@ -24,6 +25,10 @@ internal sealed class ShownControls(CSharpSession session, string id, MimeBundle
     public string? OutcomeKind => _state.Outcome?.Kind;
 
     public string Text => bundle.Text!;
+
+    /// <summary>Gets the result's first diagram.</summary>
+    public XElement Svg => XElement.Parse(ControlBundle.StateOf(bundle)!["outputs"]!.AsArray()
+        .Select(output => (string?)output!["image/svg+xml"]).OfType<string>().First());
 
     public static IEnumerable<ShownControls> In(CSharpSession session, IEnumerable<CellOutput> outputs) =>
         outputs.OfType<DisplayOutput>().Where(output => ControlBundle.StateOf(output.Data) is not null)

@@ -25,6 +25,14 @@ internal sealed class LifelineMap(Scene scene, Rows rows, IReadOnlyList<Box> tex
             .Select(hop => Geometry.Around(rows.PathOf(hop).To, CrossSize, CrossSize)),
     ];
 
+    /// <summary>Gets each line with its bars, or with the room that a period or an outage would take.</summary>
+    public IReadOnlyList<Box> Lanes => field ??=
+    [
+        .. scene.Lines.Select(rows.BoxOf).Select(line => line.Height > 0
+            ? line
+            : line with { Top = line.Top - (Rows.PeriodHeight / 2), Height = Rows.PeriodHeight }),
+    ];
+
     /// <summary>Finds a message's arrow, or returns null if the picture leaves it out.</summary>
     public DrawnArrow? ArrowOf(Flight flight)
     {
