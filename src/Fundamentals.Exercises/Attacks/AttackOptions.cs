@@ -33,7 +33,8 @@ public sealed record AttackOptions
     /// <summary>
     /// Gets the runs that you expect. The first story that a run bears out supplies its captions, and its text appears
     /// under the picture. A story's outcome is the broken rule with a capital letter, or else
-    /// <see cref="Simulation.Outcome"/>. Default: none, so every run gets plain facts.
+    /// <see cref="Simulation.Outcome"/>. If a rule is broken, the story's title replaces it in the verdict.
+    /// Default: none, so every run gets plain facts.
     /// </summary>
     public IReadOnlyList<(Story Story, string Text)> Lessons { get; init; } = [];
 

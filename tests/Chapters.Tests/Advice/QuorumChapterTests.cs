@@ -106,6 +106,18 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     public async Task Round3_WithoutBlockingReadRepair_IsNotGreen(string find, string replacement, string verdict) =>
         Assert.Equal(verdict, await chapter.JudgeAsync("strict-design", find, replacement, "strict-attack"));
 
+    [Theory]
+    [InlineData("Tokyo", "Ann gets an error, and your order is approved.")]
+    [InlineData("Washington DC", "Ann gets an error.")]
+    public async Task Round2_Verdict_NamesTheOrderOnlyIfItIsApproved(string city, string finding)
+    {
+        var start = await chapter.AttackAsync(chapter.Source("card-design"), "card-attack");
+
+        var attacked = await start.ClickAsync($"from Ann to {city}", "Lose");
+
+        Assert.Equal(finding, attacked.Finding);
+    }
+
     [Fact]
     public async Task Round2_WithAQuorumOfFour_NamesTheMistake()
     {
