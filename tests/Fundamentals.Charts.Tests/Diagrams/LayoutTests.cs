@@ -84,6 +84,20 @@ public sealed class LayoutTests
         Assert.Contains("not to scale", new SvgLayout(Lifelines.Of(uneven.Trace, "Tokens")).Prose);
     }
 
+    [Fact]
+    public void Axis_ThatIsNotToScale_MarksOnlyItsEndsAndWhatTheStoryTells()
+    {
+        var sim = Call(34);
+        sim.AddClient("bob", 50.Milliseconds, async bob => $"is {await bob.Call("db", 35)}");
+        sim.RunUntilIdle();
+        var options = new LifelineOptions { MaxSentences = 0 };
+
+        var svg = new SvgLayout(Lifelines.Of(sim.Trace, "Tokens", options));
+
+        var ticks = svg.Texts.Where(text => text.Baseline == svg["(not to scale)"].Baseline).Skip(1);
+        Assert.Equal(["0", $"{sim.Now.TotalMilliseconds}"], ticks.Select(tick => tick.Value));
+    }
+
     [Theory]
     [InlineData(true, "(too late)")]
     [InlineData(false, "(lost)")]

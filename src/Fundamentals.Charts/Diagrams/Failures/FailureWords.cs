@@ -11,6 +11,8 @@ internal static class FailureWords
 {
     private const int MaxReason = 24;
 
+    private static readonly DateTime FirstDay = new SimulationOptions().Start.Date;
+
     public static string Quote(Flight flight) => $"“{Body(flight)}”";
 
     public static string Owned(Flight flight) => $"{flight.Sender}'s {Quote(flight)}";
@@ -32,7 +34,7 @@ internal static class FailureWords
                 $"gets an {Words.Error(fault)} for {Quote(run.Traffic.RequestOf(flight)!)}",
             TraceKind.Deliver => $"gets {Quote(flight!)} from {flight!.Sender}",
             TraceKind.Timeout => $"stops waiting for {Words.Name(step.Message!.To)}",
-            _ when step.Detail is IAlarm.TimerName => "wakes up on a timer",
+            _ when $"{step.Detail}" is IAlarm.TimerName => "wakes up on a timer",
             _ => $"runs its {Value($"{step.Detail}")} timer",
         };
         var change = run.ChangeBy(step) is { } words ? $", and {words}" : "";
@@ -112,5 +114,7 @@ internal static class FailureWords
         ? TimeOfDay(time)
         : MessageText.Value(value).Replace("\"", "", StringComparison.Ordinal);
 
-    private static string TimeOfDay(DateTimeOffset time) => time.ToString("H:mm:ss.FFF", CultureInfo.InvariantCulture);
+    // Runs start at midnight, so a clock that is behind shows the day before, and would look late without its date.
+    private static string TimeOfDay(DateTimeOffset time) =>
+        time.ToString(time.Date == FirstDay ? "H:mm:ss.FFF" : "MMM d H:mm:ss.FFF", CultureInfo.InvariantCulture);
 }

@@ -35,6 +35,7 @@ internal static class Remarks
     // A longer note is a sentence, which would compete with the numbered ones.
     public const int MaxLabel = 24;
 
+    private const int MaxQuote = 120;
     private const string CallTimesOut = "call times out";
 
     public static bool IsOnOneLine(TraceEvent happened) =>
@@ -51,6 +52,8 @@ internal static class Remarks
             if (why is null && happened.Kind is not TraceKind.Note && !isAwaited)
                 continue;
             var remark = Of(happened, holdings, why);
+            if (IsResult(happened, trace.Whole))
+                remark = remark with { Action = ResultAction(Font.Clean($"{happened.Detail}", MaxQuote)) };
             if (!remarks.TakeLast(2).Any(remark.Repeats))
                 remarks.Add(remark);
         }
@@ -81,7 +84,7 @@ internal static class Remarks
         var detail = Words.Text($"{happened.Detail}");
         var (text, action) = happened.Kind switch
         {
-            TraceKind.Note => (detail, $"notes “{Font.Clean($"{happened.Detail}", 120)}”"),
+            TraceKind.Note => (detail, $"notes “{Font.Clean($"{happened.Detail}", MaxQuote)}”"),
             TraceKind.Timeout => (CallTimesOut, $"gives up on its call to {Words.Name(happened.Message!.To)}"),
             _ when detail == IAlarm.TimerName => ("timer", "wakes up on a timer"),
             _ => ($"timer: {detail}", $"runs its “{detail}” timer"),
@@ -89,4 +92,13 @@ internal static class Remarks
         return new Remark(happened.Node, happened.At, text, action)
             { Change = change, Why = why, EventId = happened.Id };
     }
+
+    private static bool IsResult(TraceEvent note, Trace whole) =>
+        note.Kind is TraceKind.Note && whole.After(note) is { Detail: Client.Done } done && done.Node == note.Node;
+
+    // A result is usually written to follow its user's name, as in "gets the ticket", but it may be a bare value.
+    private static string ResultAction(string result) =>
+        result.Split(' ')[0] is [>= 'a' and <= 'z', .., 's'] and not "yes"
+            ? result.TrimEnd('.')
+            : $"ends with “{result}”";
 }

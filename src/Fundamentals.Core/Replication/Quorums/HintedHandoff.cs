@@ -28,6 +28,14 @@ internal sealed class HintedHandoff
     public IReadOnlyList<QuorumReplica.Hint> Hints =>
         [.. _byOwner.Values.SelectMany(hints => hints).OrderBy(entry => entry.Key).Select(entry => entry.Value)];
 
+    /// <summary>Gives the hints in a few words, or null if there are none.</summary>
+    public string? Describe() => _requestIds.Count switch
+    {
+        0 => null,
+        1 => $"{Hints[0]}",
+        var count => $"{count} hints",
+    };
+
     /// <summary>Stores a hint, merging it with any earlier one for the same replica and key.</summary>
     public void AddHint(string owner, string key, Versioned version)
     {

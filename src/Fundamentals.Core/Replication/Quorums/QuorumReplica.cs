@@ -46,6 +46,13 @@ public sealed class QuorumReplica : Protocol, ITrackedReplica
 
     StoreSnapshot ITrackedReplica.TakeSnapshot() => _store.Contents.TakeSnapshot();
 
+    /// <summary>Describes the replica by its contents, and by any hints, which it keeps apart from them.</summary>
+    NodeState IHasState.DescribeState()
+    {
+        var state = NodeState.Replica(value: null) with { Store = this, Snapshot = _store.Contents.TakeSnapshot() };
+        return _handoff.Describe() is { } hints ? state with { Role = "stand-in", Variable = hints } : state;
+    }
+
     /// <summary>Gets the stored version of each key that this node replicates, including tombstones.</summary>
     public IReadOnlyDictionary<string, Versioned> Versions => _store.Versions;
 
