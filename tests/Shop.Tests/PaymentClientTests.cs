@@ -28,6 +28,14 @@ public sealed class PaymentClientTests
             payments => payments.ReconcileAsync(Order), Results.Text(body, statusCode: status)));
 
     [Fact]
+    public async Task Reconcile_GivenAPageInAnUnknownCharset_IsUnknown()
+    {
+        var page = Results.Text("<h1>Back soon</h1>"u8, "text/html; charset=windows-1252");
+
+        Assert.Equal("Unknown outcome: OK", await CallAsync(payments => payments.ReconcileAsync(Order), page));
+    }
+
+    [Fact]
     public async Task Charge_ThatIsOnlyAccepted_IsUnknown() => Assert.Equal(
         "Unknown outcome: Accepted", await CallAsync(payments => payments.ChargeAsync(Order), Results.Accepted()));
 

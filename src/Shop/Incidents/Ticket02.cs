@@ -31,6 +31,17 @@ public sealed partial class Ticket02
         RequireTheTruthToLast(world, purchase);
     });
 
+    // The error describes only the last attempt, and an earlier one has charged the card.
+    [Fact]
+    public Task A_refused_retry_does_not_mean_that_nothing_was_charged() => Scenario.Run(world =>
+    {
+        world.Network.Break(Service.Payments, first: Fault.LosesTheResponse, later: Fault.RefusesConnections);
+
+        var purchase = BuyAndRequireTheTruth(world, "card-Ann");
+
+        RequireTheTruthToLast(world, purchase);
+    });
+
     [Fact]
     public Task An_invalid_card_is_neither_a_decline_nor_a_payment() => Scenario.Run(world =>
     {

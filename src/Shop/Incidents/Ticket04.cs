@@ -53,6 +53,18 @@ public sealed partial class Ticket04
         });
 
     [Fact]
+    public Task A_refused_retry_leaves_no_charge_without_an_order() => Scenario.Run(world =>
+    {
+        var ann = world.Customer("Ann");
+        world.Network.Break(Service.Payments, first: Fault.LosesTheResponse, later: Fault.RefusesConnections);
+
+        ann.TryBuy(OrderTwoCopies(ann));
+        world.Settle();
+
+        world.RequireBooksBalance(Ledgers.All);
+    });
+
+    [Fact]
     public Task An_outage_that_outlasts_the_key_charges_nobody_again() => Scenario.ForEach(
         [Fault.LosesTheResponse, Fault.RefusesConnections],
         (world, fault) =>

@@ -45,6 +45,7 @@ internal static class WrongFixes
         (2, "a timeout is a decline", "it was charged", () => Repaired.Edit("Checkout.cs", "catch (Exception", """
             catch (TaskCanceledException) { await SettleAsync(order, OrderStatus.Declined); } catch (Exception
             """)),
+        (2, "a refused connection means no charge", "canceled, but her card was charged", WithRefusalAsNoCharge),
         (2, "every 4xx but 429 is a decline", "it was charged", () =>
             WithOtherResponses("(int)response.StatusCode is < 500 and not 429 ? OrderStatus.Declined : OrderStatus.Pending")),
         (2, "an invalid card is a decline", "request invalid", () =>
@@ -102,6 +103,7 @@ internal static class WrongFixes
             .Edit("Checkout.cs", "await db.SaveChangesAsync();", """
                 try { await db.SaveChangesAsync(); } catch { await payments.RefundAsync(order); throw; }
                 """)),
+        (4, "a refused connection means no charge", "status is Canceled", WithRefusalAsNoCharge),
         (4, "record first and never finish", "still pending", () =>
             Repaired.Edit("Workers.cs", "services.AddHostedService<PendingOrders>();", "")),
         (4, "charge again without a key", "charged 2 times", () => RecordFirst(Broken, "payments.ChargeAsync")),
@@ -301,6 +303,14 @@ internal static class WrongFixes
         (12, "capture the trace in the relay", "different trace", () =>
             Repaired.Edit("Outbox.cs", "= message.TraceParent", "= Activity.Current?.Id")),
     ];
+
+    public static Variant WithRefusalAsNoCharge() => Repaired.Edit("Checkout.cs", "catch (Exception", """
+        catch (HttpRequestException error) when (error.HttpRequestError == HttpRequestError.ConnectionError)
+        {
+            await SettleAsync(order, OrderStatus.Canceled);
+        }
+        catch (Exception
+        """);
 
     public static Variant WithTransaction() => WithReservation($"""
         await using var transaction = await db.Database.BeginTransactionAsync();

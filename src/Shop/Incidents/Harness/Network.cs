@@ -2,6 +2,7 @@ using System.Collections.Concurrent;
 using System.Diagnostics;
 using System.IO.Pipelines;
 using System.Net;
+using System.Net.Sockets;
 using Shop.StandIns;
 
 namespace Incidents.Harness;
@@ -55,6 +56,13 @@ internal sealed class Network(World world)
     public void Break(Service service, Fault fault, int times = int.MaxValue, string containing = "") =>
         _faults[service] = body => body.Contains(containing) && times-- > 0 ? fault : null;
 
+    /// <summary>Makes the next call fail in one way, and every later call in another.</summary>
+    public void Break(Service service, Fault first, Fault later)
+    {
+        var calls = 0;
+        _faults[service] = _ => Interlocked.Increment(ref calls) == 1 ? first : later;
+    }
+
     public void Heal(Service service)
     {
         _faults.Remove(service);
@@ -93,7 +101,7 @@ internal sealed class Network(World world)
 
         await Task.Delay(fault.Delay, world.Scheduler.Clock, token);
         if (fault.Resets)
-            throw new HttpRequestException("The connection was reset.");
+            throw fault.DoesTheWork ? CreateResetError() : CreateRefusedError();
         if (fault.Stalls)
             return new((HttpStatusCode)reply!.Status) { Content = Stall(server, step) };
         if (fault.Drops)
@@ -120,6 +128,19 @@ internal sealed class Network(World world)
         var body = new StalledBody(world, server, call);
         _stalls.Enqueue(body);
         return body;
+    }
+
+    // A shop may tell these two apart, so they have the shape of a real HttpClient's errors.
+    private static HttpRequestException CreateRefusedError()
+    {
+        var refused = new SocketException((int)SocketError.ConnectionRefused, "The connection was refused.");
+        return new(HttpRequestError.ConnectionError, refused.Message, refused);
+    }
+
+    private static HttpRequestException CreateResetError()
+    {
+        var reset = new SocketException((int)SocketError.ConnectionReset, "The connection was reset.");
+        return new(HttpRequestError.Unknown, reset.Message, new IOException(reset.Message, reset));
     }
 
     // As with a real connection, reading the stream throws HttpIOException, and buffering it HttpRequestException.

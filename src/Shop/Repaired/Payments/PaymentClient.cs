@@ -44,7 +44,9 @@ public sealed class PaymentClient(HttpClient http)
     {
         try
         {
-            return await response.Content.ReadFromJsonAsync<Answer>();
+            // ReadFromJsonAsync would throw another error if a gateway's page has an unknown charset.
+            var body = await response.Content.ReadAsByteArrayAsync();
+            return JsonSerializer.Deserialize<Answer>(body, JsonSerializerOptions.Web);
         }
         catch (JsonException)
         {
