@@ -135,9 +135,9 @@ public sealed class RepairedShopTests
 
         Assert.Equal(
             [
-                "update Products", "insert into Orders", "commit",
+                "update Products (Stock = Stock - 1)", "insert into Orders", "commit",
                 "call Payments with key #1",
-                "update Products", "update Orders (Status = Declined)", "commit",
+                "update Products (Stock = Stock + 1)", "update Orders (Status = Declined)", "commit",
             ],
             world.Steps.All.Where(step => step is { Actor: "Ann", IsChange: true }).Select(step => step.Text));
     });

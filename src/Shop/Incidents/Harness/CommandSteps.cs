@@ -100,7 +100,7 @@ internal sealed class CommandSteps(World world, Server server) : DbCommandInterc
 
     private async Task BeginAsync(DbCommand command)
     {
-        var (sql, connection) = (Sql.Of(command), command.Connection!);
+        var (sql, connection) = (Sql.Of(command, world.Now), command.Connection!);
         var (kind, text) = sql.IsWrite ? (StepKind.Write, sql.Text)
             : world.Database.IsReplica(connection) ? (StepKind.ReplicaRead, $"{sql.Text} from the replica")
             : (StepKind.Read, sql.Text);

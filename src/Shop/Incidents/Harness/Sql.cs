@@ -8,7 +8,7 @@ internal sealed partial record Sql(bool IsWrite, string Table, string Text)
 {
     private const RegexOptions Options = RegexOptions.IgnoreCase | RegexOptions.ExplicitCapture;
 
-    public static Sql Of(DbCommand command)
+    public static Sql Of(DbCommand command, DateTimeOffset now)
     {
         var writes = Write().Matches(command.CommandText);
         if (writes.Count == 0)
@@ -17,7 +17,7 @@ internal sealed partial record Sql(bool IsWrite, string Table, string Text)
             return new(IsWrite: false, table, $"read {table}");
         }
 
-        var values = Assignment().Matches(command.CommandText).Select(match => ValueOf(match, command)).OfType<string>();
+        var values = Assignments.Describe(command, now);
         var text = string.Join(" and ", writes.Select(w => $"{w.Groups["verb"].Value.ToLowerInvariant()} {w.Groups["table"]}"));
         return new(IsWrite: true, writes[0].Groups["table"].Value, values.Any() ? $"{text} ({string.Join(", ", values)})" : text);
     }
@@ -25,22 +25,11 @@ internal sealed partial record Sql(bool IsWrite, string Table, string Text)
     /// <summary>Tells whether handwritten SQL has one of the usual things that only SQLite accepts.</summary>
     public static bool IsSqliteOnly(DbCommand command) => SqliteOnly().IsMatch(command.CommandText);
 
-    private static string? ValueOf(Match assignment, DbCommand command)
-    {
-        var value = assignment.Groups["value"].Value;
-        var parameter = command.Parameters.Cast<DbParameter>()
-            .FirstOrDefault(p => p.ParameterName.TrimStart('@') == value.TrimStart('@'));
-        return $"{assignment.Groups["column"]} = {parameter?.Value ?? value.Trim('\'')}";
-    }
-
     [GeneratedRegex("""(?<!FOR |KEY |DO )\b(?<verb>INSERT( OR \w+)? INTO|UPDATE|DELETE FROM)\s+"?(?<table>\w+)""", Options, 1000)]
     private static partial Regex Write();
 
     [GeneratedRegex("""\bFROM\s+"?(?<table>\w+)""", Options, 1000)]
     private static partial Regex From();
-
-    [GeneratedRegex("""(SET|,)\s+"(?<column>Stock|Status|PriceCents|Deliveries)" = (?<value>@\w+|'\w+')""", Options, 1000)]
-    private static partial Regex Assignment();
 
     [GeneratedRegex(@"\b(?i:INSERT\s+OR)\b|\b(?i:FROM|INTO|UPDATE)\s+[A-Z][a-z]", RegexOptions.ExplicitCapture, 1000)]
     private static partial Regex SqliteOnly();

@@ -68,7 +68,7 @@ internal sealed partial class ShortStory(List<StoryLine> lines, List<string> clu
         {
             if (line is { Step: null, IsLog: false })
                 told.Clear();
-            repeats = told.Add(DeliveryCount().Replace(line.Text, "")) ? 0 : repeats + 1;
+            repeats = told.Add(RetryValues().Replace(line.Text, "")) ? 0 : repeats + 1;
             if (repeats <= 1)
                 folded.Add(line);
             else
@@ -78,8 +78,9 @@ internal sealed partial class ShortStory(List<StoryLine> lines, List<string> clu
         return folded;
     }
 
-    [GeneratedRegex(@"Deliveries = \d+", RegexOptions.None, 1000)]
-    private static partial Regex DeliveryCount();
+    // A loop's turns differ in their count and their backoff.
+    [GeneratedRegex(@"Deliveries = \d+|now \+ \d+ \w+", RegexOptions.None, 1000)]
+    private static partial Regex RetryValues();
 
     private string Format(List<StoryLine> shown)
     {
