@@ -5,6 +5,8 @@ namespace Chapters.Tests.Advice;
 public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     : IClassFixture<FallaciesChapterTests.Chapter>
 {
+    private const string Retry = "        result = await Pay(shop, paymentId);";
+
     // Customers click several times for one order. A run is wrong if a charge is repeated or is missing.
     private static readonly string FindWrongCharges = $$"""
         string FindWrongCharges(Func<Client, string, Task<PaymentResult>> pay, Action<Service> paymentApi) =>
@@ -110,13 +112,37 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     [InlineData("await LookUp(shop, paymentId)", "PaymentResult.Declined", false)]
     [InlineData("await LookUp(shop, paymentId)", "PaymentResult.Paid", false)]
     [InlineData("await LookUp(shop, paymentId)", "PaymentResult.Unknown", false)]
-    [InlineData("var isKeyFresh", "await shop.Delay(1000.Hours); var isKeyFresh", false)]
+    [InlineData("if (shop.Now < ", "await shop.Delay(1000.Hours); if (shop.Now < ", false)]
     public async Task Outage_IsSurvivedOnlyByReconcilingInTime(string find, string edit, bool isGreen)
     {
-        const string Retry = "        result = await Pay(shop, paymentId);";
         var fix = ReaderSession.ListingOf("01-fallacies.ipynb", "outage-why").Edit(find, edit);
 
         Assert.Equal(isGreen, await IsGreenAsync(chapter.Source("settle").Edit(Retry, fix), "outage-attack"));
+    }
+
+    // The last attempt before the deadline is the first to get through, and it takes ten minutes.
+    [Theory]
+    [InlineData("13.Hours", "Paid, charges: 1")]
+    [InlineData("12.Hours", "Declined, charges: 1")]
+    public async Task Reconciling_InAJobThatRunsOften_NeedsTheQuietPeriod(string lookUpFrom, string expected)
+    {
+        var fix = ReaderSession.ListingOf("01-fallacies.ipynb", "outage-why").Edit("13.Hours", lookUpFrom);
+
+        Assert.Equal(expected, await chapter.RunAsync($$"""
+            {{chapter.Source("settle").Edit(Retry, fix).Edit("10.Hours", "30.Seconds")}}
+            var sim = new Simulation(seed: 1);
+            var job = sim.AddUser("shop", async shop => $"{await SettlePayment(shop, "P7")}");
+            sim.AddDurableService("payment", app =>
+            {
+                IdempotentPaymentApi(app);
+                MapLookup(sim, app);
+            });
+            sim.Network.Install(message => message.From != "shop" || sim.Now > 12.Hours ? null
+                : sim.Now < 12.Hours - 1.Minutes ? DeliveryDecision.Drop()
+                : DeliveryDecision.Delay(10.Minutes));
+            sim.RunFor(14.Hours);
+            $"{job.Result}, charges: {GetCharges(sim).Count}"
+            """));
     }
 
     [Theory]

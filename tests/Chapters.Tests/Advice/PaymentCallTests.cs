@@ -14,7 +14,9 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
     [InlineData(200, "Unknown after 6", "<h1>Back soon</h1>")] // Where a gateway's redirect ends.
     [InlineData(202, "Unknown after 6")]
     [InlineData(302, "Unknown after 6")]
-    [InlineData(402, "Unknown after 6", "<h1>Hosting bill overdue</h1>")]
+    [InlineData(400, "NeedsReview after 1")]
+    [InlineData(402, "NeedsReview after 1", "<h1>Hosting bill overdue</h1>")]
+    [InlineData(408, "Unknown after 6")]
     [InlineData(409, "Unknown after 6")] // The first attempt is still in flight.
     [InlineData(429, "Unknown after 6")] // A rate limiter doesn't know what an earlier attempt did.
     [InlineData(500, "Unknown after 6")]
@@ -55,14 +57,28 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
             string.Join("; ", refusals.GroupBy(RefuseRetries).Select(same => $"{string.Join(' ', same)}: {same.Key}"))
             """);
 
-        Assert.Equal("400 401 403 404 409 424 429 500: Unknown after 6; 402: Declined after 2", results);
+        Assert.Equal(
+            "400 401 403 404 424: NeedsReview after 2; 402: Declined after 2; 409 429 500: Unknown after 6", results);
     }
+
+    [Theory]
+    [InlineData(400, "NeedsReview after 1")]
+    [InlineData(401, "NeedsReview after 1")]
+    [InlineData(409, "Paid after 3")]
+    public async Task SettlePayment_RefusedTwice_GoesOnOnlyIfARetryCanHelp(int status, string expected) =>
+        Assert.Equal(expected, await chapter.RunAsync($"""
+            {chapter.Source("settle")}
+            var replies = new Queue<HttpReply>([HttpReply.Of({status}), HttpReply.Of({status}), HttpReply.OfText("paid")]);
+            PayOnce(SettlePayment, _ => replies.Dequeue())
+            """));
 
     // The simulator can't break a connection, so this gives Pay a real HttpClient, without a timeout, on loopback.
     [Theory]
     [InlineData("")]
     [InlineData(@"HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\npa")]
-    public async Task Pay_RealConnectionClosesBeforeTheResponseEnds_IsUnknown(string sent)
+    [InlineData(@"HTTP/1.1 200 OK\r\nContent-Type: text/html; charset=windows-1252\r\nContent-Length: 5\r\n\r\nSorry")]
+    [InlineData(@"HTTP/1.1 502 Bad Gateway\r\nContent-Type: text/html; charset=utf8\r\nContent-Length: 5\r\n\r\nSorry")]
+    public async Task Pay_RealResponseIsCutOffOrInAnUnknownCharset_IsUnknown(string sent)
     {
         var source = chapter.Source("buy-run");
         var pay = source[source.IndexOf("async Task<PaymentResult> Pay", StringComparison.Ordinal)..];

@@ -59,6 +59,26 @@ public sealed class PostgresRecipeTests(PostgresPairSession lab) : IClassFixture
         Assert.Equal("0 0 1; 0; unique violation", results);
     }
 
+    // Chapter 01 says this of a retry that overlaps its first attempt, and of a webhook that arrives twice at once.
+    [Theory]
+    [InlineData("COMMIT", "found 0, unique violation")]
+    [InlineData("ROLLBACK", "found 0, 1")]
+    public async Task RepeatedKey_WhileTheFirstAttemptRuns_IsMissedByAQueryButWaitsAtTheIndex(string end, string expected) =>
+        Assert.Equal(expected, await lab.RunOnPostgresAsync($$"""
+            {{Execute}}
+            const string Insert = "INSERT INTO payment_keys VALUES ('P7')";
+
+            await Execute("DROP TABLE IF EXISTS payment_keys; CREATE TABLE payment_keys (key text UNIQUE)");
+            var firstAttempt = await primary.OpenConnectionAsync();
+            await new NpgsqlCommand($"BEGIN; {Insert}", firstAttempt).ExecuteNonQueryAsync();
+            var found = await RunSql(primary, "SELECT count(*) FROM payment_keys");
+            var retry = Execute(Insert);
+            await PollUntil(primary, "SELECT count(*) = 1 FROM pg_stat_activity WHERE wait_event_type = 'Lock'");
+            await new NpgsqlCommand("{{end}}", firstAttempt).ExecuteNonQueryAsync();
+            await firstAttempt.DisposeAsync();
+            $"found {found}, {await retry}"
+            """));
+
     [Fact]
     public async Task ConditionalDebit_TwoCheckoutsAtOnce_RefusesOneOnlyByItsRowCount()
     {
