@@ -11,6 +11,12 @@ public sealed class ExcerptTests
         // ContendedRowTests runs this listing on PostgreSQL, because the shop has no seats.
         ("02-cap.ipynb", "race-why"),
 
+        // SynchronousStandbyTests runs this one, for the same reason.
+        ("02-cap.ipynb", "sync-standby"),
+
+        // EfCoreSessionTokenTests runs this listing, because the shop also has to run on SQLite.
+        ("04-consistency-models.ipynb", "token-listing"),
+
         // ResilientClientTests runs this listing, because the shop has no retry budget.
         ("13-staying-up.ipynb", "complete-client"),
 
