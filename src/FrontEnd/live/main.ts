@@ -1,4 +1,5 @@
 // Makes the cells of a page editable and runnable.
+import { isPresenting } from "../page/presenting";
 import { readWorkData } from "../saved-work/ui";
 import { linkStagesToNode } from "./challenge";
 import { addRunControls } from "./controls";
@@ -7,8 +8,9 @@ import { Engine } from "./engine";
 import { Notebook, readPageData } from "./notebook";
 import { Offline } from "./offline";
 import { connectPanels } from "./panels";
+import { linkPromptsToCode } from "./prompts";
 import { Runner } from "./runner";
-import { loadProgress, restoreWork, saveProgress } from "./saving";
+import { loadProgress, restoreWork, saveProgress, session } from "./saving";
 import { markStaleOutputs } from "./staleness";
 import { VerdictScrolling } from "./verdict-scrolling";
 import { prepareControls } from "./warm-up";
@@ -30,8 +32,10 @@ const work = readWorkData()!;
 
 addRunControls(notebook, runner, new VerdictScrolling(notebook, work.exercises));
 linkStagesToNode(work, notebook, editors, runner);
+// The presenter view shows a prompt with its code by itself.
+if (!isPresenting) linkPromptsToCode(notebook, editors);
 markStaleOutputs(notebook);
-connectPanels(notebook, runner);
+connectPanels(notebook, runner, session);
 // From now on, book.js leaves the arrow keys alone, because turning the page would lose what the reader has run.
 for (const result of ["cellresult", "controlresult"]) {
   document.addEventListener(result, () => { document.documentElement.dataset.live = "running"; }, { once: true });

@@ -1,5 +1,7 @@
-// Lets the page's control panels call their functions in the engine.
+// Lets the page's control panels call their functions in the engine, and keep their ticks in the saved work.
 import { element } from "../dom";
+import type { Round } from "../saved-work/data/rounds";
+import type { Session } from "../saved-work/live/session";
 import type { ControlPanel } from "../shared/controls/panel";
 import type { LiveCell } from "./cell";
 import type { Notebook } from "./notebook";
@@ -7,8 +9,13 @@ import type { Runner } from "./runner";
 
 export const panelsOf = (cell: LiveCell): Element[] => [...cell.root.querySelectorAll(":scope > .outputs > control-panel")];
 
-export function connectPanels(notebook: Notebook, runner: Runner): void {
+export function connectPanels(notebook: Notebook, runner: Runner, session: Session): void {
   const cellOf = (panel: Element): LiveCell | undefined => notebook.cells.find((cell) => panelsOf(cell).includes(panel));
+  const roundOf = (panel: Element): Round | undefined => {
+    const cell = cellOf(panel);
+    // A cell that the reader added can become any game.
+    return cell?.data && { page: session.page, cell: cell.key, panel: panelsOf(cell).indexOf(panel) };
+  };
   // The class is in page.js, which also works without the engine.
   (customElements.get("control-panel") as typeof ControlPanel).connect({
     canMove: (panel) => cellOf(panel) !== undefined,
@@ -19,6 +26,17 @@ export function connectPanels(notebook: Notebook, runner: Runner): void {
     },
     stop: () => runner.stop(),
     adopt: (panel) => window.book.adopt(panel),
+    featsOf(panel) {
+      const round = roundOf(panel);
+      return round ? session.store.rounds.featsIn(round) : [];
+    },
+    saveFeat(panel, feat) {
+      const round = roundOf(panel);
+      if (round) session.store.rounds.add([{ ...round, feat }]);
+    },
+  });
+  session.onRefresh(() => {
+    for (const panel of notebook.cells.flatMap(panelsOf)) (panel as ControlPanel).updateTick();
   });
   // Staleness is known only after an edit's event.
   const forgetStale = (): void => queueMicrotask(() => {

@@ -17,7 +17,7 @@ import { offerWayOut } from "./way-out";
 
 const SLOW_MS = 3000;
 
-const session = new Session(window.book.work.store, window.book.work.page);
+export const session = new Session(window.book.work.store, window.book.work.page);
 const data = readWorkData()!;
 
 export const loadProgress = (): string => progressFile(session.store.solved);

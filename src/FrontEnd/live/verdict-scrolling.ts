@@ -41,15 +41,15 @@ export class VerdictScrolling {
     await new Promise(requestAnimationFrame);
     await Promise.allSettled([...cell.outputs.querySelectorAll("img")].map((image) => image.decode()));
     if (this.appliesTo(cell)) showVerdict(cell);
-    else this.#roundAfter(cell)?.showVerdict();
+    else if (!isPresenting()) this.#gameOf(cell)?.showVerdict();
   }
 
-  /** A round's design has no result of its own, and the next cell's panel judges it. */
-  #roundAfter(design: LiveCell): ControlPanel | undefined {
+  /** Finds a cell's own panel with a goal. A round's design has no result, so the next cell's panel judges it. */
+  #gameOf(cell: LiveCell): ControlPanel | undefined {
     const { cells } = this.notebook;
-    const next = cells[cells.indexOf(design) + 1];
-    if (!next || design.outputs.childElementCount > 0 || isPresenting()) return undefined;
-    return (panelsOf(next) as ControlPanel[]).find((panel) => panel.isAttack && panel.checkVisibility());
+    const judge = cell.outputs.childElementCount > 0 ? cell : cells[cells.indexOf(cell) + 1];
+    const panels = judge ? panelsOf(judge) as ControlPanel[] : [];
+    return panels.find((panel) => panel.isGame && panel.checkVisibility());
   }
 }
 

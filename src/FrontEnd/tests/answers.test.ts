@@ -27,10 +27,10 @@ test("an import adds to the answers and replaces none", async () => {
   const file = new Blob([exportWork(theirs)]);
   const mine = storeWith([2]);
 
-  assert.deepEqual(await importWork(mine, file), { cells: 2, solved: 0, missions: 0, reviews: 0 });
+  assert.deepEqual(await importWork(mine, file), { cells: 2, solved: 0, missions: 0, rounds: 0, reviews: 0 });
 
   assert.deepEqual(mine.answers("a.html"), [{ ...question, picks: [2, 1] }, { ...revised, picks: [0] }]);
-  assert.deepEqual(await importWork(mine, file), { cells: 0, solved: 0, missions: 0, reviews: 0 });
+  assert.deepEqual(await importWork(mine, file), { cells: 0, solved: 0, missions: 0, rounds: 0, reviews: 0 });
 });
 
 test("a file with a damaged answer is refused whole", async () => {

@@ -52,7 +52,7 @@ test("an import moves the work too, and adds nothing where it has already moved"
 
   assertHasAllWork(empty);
   assert.deepEqual(empty.pages, [CHAPTER]);
-  assert.deepEqual(imported, { cells: 0, solved: 0, missions: 0, reviews: 0 });
+  assert.deepEqual(imported, { cells: 0, solved: 0, missions: 0, rounds: 0, reviews: 0 });
 });
 
 test("moved work survives an export and an import", async () => {

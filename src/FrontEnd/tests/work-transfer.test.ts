@@ -26,13 +26,13 @@ test("an import at another path merges with what is there, whatever the file's f
   store.markSolved(["0.2"]);
   const file = new Blob(["\uFEFF", JSON.stringify(JSON.parse(exported()), null, "\t").replaceAll("\n", "\r\n")]);
 
-  assert.deepEqual(await importWork(store, file), { cells: 2, solved: 1, missions: 0, reviews: 0 });
+  assert.deepEqual(await importWork(store, file), { cells: 2, solved: 1, missions: 0, rounds: 0, reviews: 0 });
 
   assert.deepEqual(store.cell("a.html", "x"),
     { edit: { code: "mine", base }, alternatives: [{ code: "theirs\n✓", base, origin: "import" }] });
   assert.deepEqual(store.cell("b.html", "q"), { guess: "yes" });
   assert.deepEqual(store.solved, ["0.1", "0.2"]);
-  assert.deepEqual(await importWork(store, file), { cells: 0, solved: 0, missions: 0, reviews: 0 });
+  assert.deepEqual(await importWork(store, file), { cells: 0, solved: 0, missions: 0, rounds: 0, reviews: 0 });
 });
 
 test("an export has work that is only in memory, and no output HTML", () => {

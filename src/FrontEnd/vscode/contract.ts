@@ -1,5 +1,6 @@
 // What the tool, the extension and its renderers tell each other. They ship in one package, so nothing has a version.
 import type { CaretContext, PredictionAnswer, Queries } from "../contract";
+import type { Feat } from "../shared/controls/feats";
 import type { ControlState, Positions } from "../shared/controls/state";
 
 // These two forms of an output are saved in notebooks, so they do have one. EditorPictures.cs says why they exist.
@@ -140,6 +141,11 @@ export interface ShowVerdict {
   text: string;
 }
 
+/** The extension to the same renderer: a round's design has run, and the panel in this output judges it. */
+export interface ShowControls {
+  controlsOf: string;
+}
+
 /** A result that is out of date: its cell's key, and the ID of its first output. */
 export interface StaleResult {
   key: string;
@@ -173,6 +179,8 @@ export type PanelKey = [cell: string, panel: number];
 /** A panel's renderer to the extension. An output that was loaded from the file has no key, and is found by its hash. */
 export type ControlRequest =
   | { type: "move"; id: number; key: PanelKey | undefined; hash: string; positions: Positions }
+  /** Asks for a round's saved feats, after adding one if there is any. */
+  | { type: "feats"; id: number; key: PanelKey | undefined; hash: string; feat: Feat | undefined }
   | { type: "stop" }
   | { type: "won"; cell: string };
 
@@ -185,6 +193,7 @@ export interface CodeEdited {
 export type ControlResponse = { id: number } & (
   /** A cell that ran ahead of the reader still shows its saved panel, which learns its key here. */
   | { type: "moved"; state: ControlState; key: PanelKey }
+  | { type: "feats"; feats: Feat[] }
   | { type: "failed"; message: string }
   /** The cell has to run first, which will render the panel again under this key. */
   | { type: "running"; key: PanelKey }

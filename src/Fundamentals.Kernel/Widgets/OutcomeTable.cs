@@ -17,6 +17,8 @@ internal sealed class OutcomeTable
     {
         var actual = result.Positions();
         var outcome = result.Outcome ?? new(result.HasFailed ? "error" : "no outcome", "none", "");
+        if (result.Goal?.IsMet == true)
+            outcome = outcome with { Kind = "win" };
         var isInRange = asked.All(control => actual.GetValueOrDefault(control.Key, control.Value) == control.Value);
         _known[KeyOf(asked)] = isInRange ? outcome : new("out of range", "none", "");
         _known[KeyOf(actual)] = outcome;
@@ -41,8 +43,8 @@ internal sealed class OutcomeTable
         string Heading(PanelState.Input? axis, Setting setting) =>
             axis is null ? "<td></td>" : $"<th>{HtmlEncode($"{axis.Name} = {setting[axis.Name]}")}</th>";
         var head = string.Concat(rows[0].Select(setting => Heading(across, setting)));
-        var body = rows.Select(row =>
-            $"<tr>{Heading(down, row[0])}{string.Concat(row.Select(KeyOf).Select(key => Cell(key, current)))}</tr>");
+        string CellAt(Setting setting) => Cell(KeyOf(setting), current, hasGoal: shown.Goal is not null);
+        var body = rows.Select(row => $"<tr>{Heading(down, row[0])}{string.Concat(row.Select(CellAt))}</tr>");
         return $"""<table aria-label="Outcome map"><tr><td></td>{head}</tr>{string.Concat(body)}</table>""";
     }
 
@@ -58,12 +60,13 @@ internal sealed class OutcomeTable
     private static Setting[] Vary(Setting setting, PanelState.Input axis) =>
         Array.ConvertAll(axis.Options, label => new Setting(setting, StringComparer.Ordinal) { [axis.Name] = label });
 
-    private string Cell(string key, string current)
+    private string Cell(string key, string current, bool hasGoal)
     {
         var (label, kind, detail) = _known.GetValueOrDefault(key) ?? new("?", "none", "");
         var (symbol, color) = kind switch
         {
-            "safe" => ("✔ ", "#cdebdf"),
+            "win" => ("★ ", "#d6e8f7"),
+            "safe" => ("✔ ", hasGoal ? "#ffffff" : "#cdebdf"),
             "lucky" => ("≈ ", "#ecdaf0"),
             "refused" => ("⊘ ", "#dfe3e8"),
             "harm" => ("✘ ", "#fbdcd9"),

@@ -151,7 +151,7 @@ internal sealed class WidgetPanel(CommRequests comms, string id, JsonObject firs
     {
         var values = string.Join(", ", _shown.Inputs.Select(input => $"{input.Name} = {input.Options[input.Value]}"));
         var goal = _shown.Goal is var (text, isMet, success)
-            ? $"Goal: {text} {(isMet ? $"✔ Reached. {success}".TrimEnd() : "Not yet.")}"
+            ? $"Goal: {text} {(isMet ? $"★ Reached. {success}".TrimEnd() : "Not yet.")}"
             : "";
         var shown = $"{status}The result below is for {values}.";
         var html = $"""<p role="status"><b>{WebUtility.HtmlEncode(goal)}</b><br>{WebUtility.HtmlEncode(shown)}</p>""";

@@ -1,6 +1,7 @@
 using System.Text.Json.Nodes;
 using Chapters.Tests.Controls;
 using Fundamentals.Notebooks.Documents;
+using Microsoft.Playwright;
 
 namespace Chapters.Tests.Editor;
 
@@ -10,7 +11,7 @@ public sealed class AttackInEditorTests
     private const string Name = "attack.ipynb";
 
     [Fact]
-    public async Task Attack_ClickedAndThenFixed_KeepsItsFaultsAndFollowsTheReadersRole()
+    public async Task Attack_ClickedAndThenFixed_KeepsItsFaultsAndFollowsTheReadersRoleAndStaysTicked()
     {
         await using var server = new CodeServer();
         await server.InstallAsync();
@@ -24,6 +25,30 @@ public sealed class AttackInEditorTests
             await window.RunInsteadAsync(window.Line("void Charge"), code);
             await window.SavedAsync(Name, notebook => notebook.Cells[1].Source == code);
         });
+
+        await window.Page.ReloadAsync();
+        await window.Text.Locator("control-panel .earlier").GetByText("won and fixed").WaitForAsync();
+    }
+
+    [Fact]
+    public async Task Design_TallerThanTheWindow_BringsItsVerdictIntoViewAfterARun()
+    {
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        await WriteNotebookAsync(Path.Combine(server.Workspace, Name));
+        var window = await server.OpenAsync(Name);
+        await window.TrustAsync(direction: -1, waitsForFolding: false);
+        await window.Page.SetViewportSizeAsync(1280, 800);
+        var fix = AttackedPayment.Design.Edit("ledger.Add(id);", "if (!ledger.Contains(id)) ledger.Add(id);");
+
+        await window.Line("void Charge").ClickAsync();
+        await window.Page.Keyboard.PressAsync("Control+a");
+        await window.Page.Keyboard.InsertTextAsync(fix + string.Concat(Enumerable.Repeat("\n// design", 50)));
+        await window.Page.Keyboard.PressAsync("Control+Home");
+        await window.Page.Keyboard.PressAsync("Control+Enter");
+
+        await Assertions.Expect(window.Text.Locator("control-panel [data-tone=safe]"))
+            .ToBeInViewportAsync(new() { Ratio = 0.9f, Timeout = (float)Patience.Limit.TotalMilliseconds });
     }
 
     private static async Task WriteNotebookAsync(string path)

@@ -151,6 +151,7 @@ public sealed class ExtensionTests
 
         await slider.PressAsync("ArrowRight");
         await panel.Locator("pre").GetByText("6 each").WaitForAsync();
+        await panel.GetByRole(AriaRole.Button, new() { Name = "Outcome map" }).ClickAsync();
         await panel.Locator(".try-all").ClickAsync();
         await panel.Locator(".progress").GetByText("4 of 4 tried").WaitForAsync();
         Assert.Equal(2, await panel.Locator(".setting.harm").CountAsync());

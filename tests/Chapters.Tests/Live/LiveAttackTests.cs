@@ -36,6 +36,11 @@ public sealed class LiveAttackTests(LiveEngine engine)
         await panel.GetByRole(AriaRole.Button, new() { Name = "Copy as C#" }).ClickAsync();
         await Expect(panel.Locator(".menu pre")).ToContainTextAsync("sim.Never(\"Ann pays twice\", () => ledger.Count > 1);");
         Assert.Empty(await Axe.ComplaintsAroundControlsAsync(open, "attack"));
+
+        await open.Page.ReloadAsync();
+        await attack.Locator(".cm-content", new() { HasText = "NetworkAttack" }).WaitForAsync();
+        await attack.Locator(".run").ClickAsync();
+        await Expect(panel.Locator(".earlier")).ToContainTextAsync("You won");
         Assert.Empty(open.Problems);
     }
 

@@ -31,8 +31,10 @@ public sealed class LiveControlTests(LiveEngine engine)
         await Expect(panel.Locator(".verdict")).ToContainTextAsync("Reached");
         await Expect(panel.Locator(".success")).ToBeVisibleAsync();
         await Expect(panel.Locator(".announcement")).ToHaveTextAsync("6 each Outcome: fed. Goal met. Halves.");
+        await panel.GetByRole(AriaRole.Button, new() { Name = "Outcome map" }).ClickAsync();
         await panel.Locator(".setting[aria-current]").PressAsync("ArrowRight");
-        await Expect(panel.Locator(".caption")).ToHaveTextAsync(["?", "✔ fed", "✘ hungry", "?"]);
+        await Expect(panel.Locator(".caption")).ToHaveTextAsync(["?", "✔ fed", "★ fed", "✘ hungry", "?"]);
+        await Expect(panel.Locator(".earlier")).ToContainTextAsync("You won this earlier");
         await slider.PressAsync("Home");
         await Expect(panel.Locator(".error")).ToContainTextAsync("DivideByZeroException");
 

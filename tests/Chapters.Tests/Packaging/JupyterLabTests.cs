@@ -132,7 +132,7 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
         await outputs.GetByRole(AriaRole.Combobox).SelectOptionAsync("20");
         await outputs.GetByText("40 euros").WaitForAsync();
         await outputs.GetByRole(AriaRole.Checkbox).CheckAsync();
-        await outputs.GetByText("✔ Reached.").WaitForAsync();
+        await outputs.GetByText("★ Reached.").WaitForAsync();
         await outputs.GetByRole(AriaRole.Button, new() { Name = "Reset" }).ClickAsync();
         await outputs.GetByText("10 euros").WaitForAsync();
         await outputs.GetByRole(AriaRole.Checkbox, new() { Checked = false }).WaitForAsync();

@@ -15,6 +15,8 @@ public sealed class ControlPanelTests(SampleBook book)
     internal const string ConnectHost = """
         () => customElements.get("control-panel").connect({
           canMove: () => true,
+          featsOf: () => [],
+          saveFeat() {},
           adopt: async () => {},
           async move(panel, read) {
             const [fresh, state] = [panel.cloneNode(true), JSON.parse(panel.dataset.state)];

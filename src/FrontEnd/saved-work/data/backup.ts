@@ -6,6 +6,7 @@ import { migrateBook } from "./migration";
 import { missionIds } from "./missions";
 import { cellKey, cellWork, compact, merge } from "./model";
 import { schedule } from "./reviews";
+import { type RoundTick, roundTicks } from "./rounds";
 import { list, NewerVersionError, object, optional, parseJson, ShapeError, text, versioned } from "./shape";
 import { type Bookmark, bookmark, pagePath, type Store } from "./store";
 
@@ -33,6 +34,8 @@ export interface Backup {
   answers?: AnswerEntry[];
   missions?: string[];
   reviews?: ReviewEntry[];
+  /** Releases up to 30c6a4aa neither write nor read it. */
+  rounds?: RoundTick[];
 }
 
 /** How much of a file was new. */
@@ -40,6 +43,8 @@ export interface Imported {
   cells: number;
   solved: number;
   missions: number;
+  /** Ticks for winning or fixing a round. */
+  rounds: number;
   /** Chapters whose review schedule changed. */
   reviews: number;
   /** What happened to the reader's place, if the file has another one. */
@@ -55,6 +60,7 @@ export const backupContent = object<Backup>({
   answers: optional(list(object<AnswerEntry>({ page: pagePath, key: cellKey, revision, picks }))),
   missions: optional(missionIds),
   reviews: optional(list(object<ReviewEntry>({ page: pagePath, schedule }))),
+  rounds: optional(roundTicks),
   bookmark: optional(bookmark),
 });
 const backup = versioned(VERSION, backupContent);
@@ -64,8 +70,8 @@ export function contentOf(store: Store): Backup {
   const answers = store.pages.flatMap((page) => store.answers(page).map((answer) => ({ page, ...answer })));
   const reviews = store.pages.map((page) => ({ page, schedule: store.schedule(page) }))
     .filter((entry): entry is ReviewEntry => entry.schedule !== undefined);
-  const { solved, missions, bookmark } = store;
-  return { solved, cells, answers, missions: missions.solved, reviews, bookmark };
+  const { solved, missions, rounds, bookmark } = store;
+  return { solved, cells, answers, missions: missions.solved, reviews, rounds: rounds.ticks, bookmark };
 }
 
 export function exportWork(store: Store): string {
@@ -100,7 +106,9 @@ export async function importWork(
   const solved = [...new Set(content.solved)].filter((id) => !known.has(id));
   store.markSolved(solved);
   const missions = store.missions.add(content.missions ?? []);
-  const imported = { cells, solved: solved.length, missions, reviews: importReviews(store, content.reviews ?? []) };
+  const rounds = store.rounds.add(content.rounds ?? []);
+  const reviews = importReviews(store, content.reviews ?? []);
+  const imported = { cells, solved: solved.length, missions, rounds, reviews };
   if (!content.bookmark || JSON.stringify(content.bookmark) === JSON.stringify(store.bookmark)) return imported;
   // A place has no date, but a file that adds nothing to the work in this browser is an older copy of it.
   const isOlder = hasWorkedAtPlace && !Object.values(imported).some(Boolean);

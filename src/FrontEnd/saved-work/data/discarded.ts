@@ -78,7 +78,7 @@ export function undo(store: Store, discarded: Discarded): void {
   const wasListed = LISTS.some((name) => remove(store, name, (other) => isSame(other, discarded)));
   if (!wasListed) return;
 
-  const { cells, answers = [], reviews = [], solved, missions = [], bookmark } = discarded.lost;
+  const { cells, answers = [], reviews = [], solved, missions = [], rounds = [], bookmark } = discarded.lost;
   for (const { page, cell, work } of cells) {
     store.update(page, cell, (current) => merge(work, current, "replaced"));
   }
@@ -90,6 +90,7 @@ export function undo(store: Store, discarded: Discarded): void {
   }
   store.markSolved(solved);
   store.missions.add(missions);
+  store.rounds.add(rounds);
   if (bookmark) store.bookmark = bookmark;
 }
 
@@ -119,6 +120,7 @@ function lostSince(before: Backup, store: Store): Backup {
     reviews: before.reviews!.filter(({ page, schedule }) => !isSame(schedule, store.schedule(page))),
     solved: before.solved.filter((id) => !store.solved.includes(id)),
     missions: before.missions!.filter((id) => !store.missions.solved.includes(id)),
+    rounds: before.rounds!.filter((tick) => !store.rounds.featsIn(tick).includes(tick.feat)),
     bookmark: isSame(before.bookmark, store.bookmark) ? undefined : before.bookmark,
   };
 }

@@ -7,6 +7,7 @@ import { Missions } from "./missions";
 import { cellWork, type CellWork, compact, merge } from "./model";
 import { type Backend, Records, type RecordType } from "./records";
 import { scheduleRecord } from "./reviews";
+import { Rounds } from "./rounds";
 import { boolean, check, list, object, oneOf, optional, parseJson, type Parser, text, versioned } from "./shape";
 
 const VERSION = 1;
@@ -87,6 +88,7 @@ const bookmarkRecord = disposable(VERSION, bookmark);
 export class Store {
   readonly records: Records;
   readonly missions = new Missions(this);
+  readonly rounds = new Rounds(this);
   readonly #listeners: (() => void)[] = [];
   #isNotifying = false;
 
@@ -173,6 +175,7 @@ export class Store {
     this.saveSchedule(page, undefined);
     for (const key of this.cells(page).keys()) this.update(page, key, () => ({}));
     for (const answer of this.answers(page)) this.savePicks(page, answer, []);
+    this.rounds.resetPage(page);
     this.#removeResults(`${page} `);
   }
 
@@ -189,6 +192,7 @@ export class Store {
   resetProgress(): void {
     this.#removeResults("");
     this.missions.reset();
+    this.rounds.reset();
     this.#set(PROGRESS + this.root, progressRecord, []);
   }
 

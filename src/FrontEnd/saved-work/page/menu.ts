@@ -21,12 +21,12 @@ export function addMenu(store: Store, page: string, data: WorkData | undefined):
     location.reload();
   };
   const resetPage = confirmedButton("Reset this page",
-    "Delete your edits, added cells, guesses and answers on this page?"
+    "Delete your edits, added cells, guesses, answers and rounds' ticks on this page?"
       + (document.querySelector(".pager .review") ? " This also takes the chapter out of your review." : "")
       + HOW_TO_UNDO,
     () => reset("Reset the page", () => store.resetPage(page)));
   const resetProgress = confirmedButton("Reset exercise progress",
-    `Mark every exercise and playground mission in the book as not solved?${HOW_TO_UNDO}`,
+    `Mark every exercise, round and playground mission in the book as not solved?${HOW_TO_UNDO}`,
     () => reset("Reset your progress", () => store.resetProgress()));
   const canDownload = data && document.querySelector("script#notebook");
   const status = element("div", { className: "import-status", role: "status" });
@@ -47,8 +47,10 @@ export function addMenu(store: Store, page: string, data: WorkData | undefined):
       ? saved ? `Saved in this browser: ${saved}.` : "Your guesses and edits are saved in this browser."
       : `Export your work before you leave, because it can't be saved in this browser${saved && `: ${saved}`}.`;
     if (solved > 0) summary.append(` Solved across the book: ${count(solved, "exercise")}.`);
-    resetPage.hidden = store.cells(page).size === 0 && store.answers(page).length === 0 && !store.schedule(page);
-    resetProgress.hidden = solved + store.missions.solved.length === 0;
+    const { ticks } = store.rounds;
+    const hasWork = store.cells(page).size > 0 || store.answers(page).length > 0 || store.schedule(page) !== undefined;
+    resetPage.hidden = !hasWork && !ticks.some((tick) => tick.page === page);
+    resetProgress.hidden = solved + store.missions.solved.length + ticks.length === 0;
   };
   menu.addEventListener("beforetoggle", () => {
     status.replaceChildren();
@@ -112,10 +114,11 @@ async function importFile(store: Store, file: File): Promise<string> {
   }
 }
 
-function describeImport({ cells, solved, missions, reviews }: Imported, file: File): string {
-  if (cells + solved + missions + reviews === 0) return `You already have all the work in ${file.name}.`;
+function describeImport({ cells, solved, missions, rounds, reviews }: Imported, file: File): string {
+  if (cells + solved + missions + rounds + reviews === 0) return `You already have all the work in ${file.name}.`;
   const parts = [`work on ${count(cells, "cell")}`, count(solved, "solved exercise")];
   if (missions > 0) parts.push(count(missions, "solved mission"));
+  if (rounds > 0) parts.push(`${count(rounds, "tick")} in rounds`);
   if (reviews > 0) parts.push(`the review of ${count(reviews, "chapter")}`);
   return `Imported ${new Intl.ListFormat("en-GB").format(parts)}. None of your work was replaced.`;
 }

@@ -12,7 +12,7 @@ export function keepWork(store: Store): void {
   let hasWork = false;
   const check = (): void => {
     if (hasWork || !store.records.isAvailable) return;
-    hasWork = store.pages.length + store.solved.length + store.missions.solved.length > 0;
+    hasWork = store.pages.length + store.solved.length + store.missions.solved.length + store.rounds.ticks.length > 0;
     if (hasWork) void persist(store).then((isKept) => { if (!isKept) warn(store); });
   };
   store.onChange(check);

@@ -6,7 +6,7 @@ import { type Feedback, Role, symbolOf } from "./role";
 import { type ControlState, positionsOf } from "./state";
 
 const SILENCE: Feedback = { tone: "plain", text: "" };
-const STATUSES = { plain: "Not yet", win: "✔ Reached", partial: "Breakable", safe: "✔ Fixed", harm: "✘ Not fixed" };
+const STATUSES = { plain: "Not yet", win: "★ Reached", partial: "Breakable", safe: "✔ Fixed", harm: "✘ Not fixed" };
 
 export class Goal {
   readonly task = element("p", { className: "goal" });
@@ -35,6 +35,7 @@ export class Goal {
     if (isCurrent) this.#say(goal?.isAttack && !hasFailed ? this.#judge(moves) : SILENCE);
     const tone = isMet && this.feedback.textContent === "" ? "win" : this.feedback.dataset.tone as Feedback["tone"];
     setText(this.status, this.task.hasChildNodes() ? STATUSES[tone] : "");
+    this.status.dataset.tone = tone;
     this.status.classList.toggle("met", tone === "win" || tone === "safe");
   }
 

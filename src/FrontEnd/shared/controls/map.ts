@@ -50,8 +50,9 @@ export class OutcomeMap {
     this.#cells.find(({ tabIndex }) => tabIndex === 0)?.focus({ preventScroll: true });
   }
 
-  /** @param isPuzzle Whether there is a goal that the reader has yet to reach. */
-  render(isPuzzle: boolean): void {
+  render(hasGoal: boolean, hasBeenMet: boolean): void {
+    const isPuzzle = hasGoal && !hasBeenMet;
+    this.#grid.classList.toggle("with-goal", hasGoal);
     const { inputs, outcomes, isSweeping } = this.moves;
     const findings = settingsOf(inputs).map((setting) => outcomes.at(setting));
     const tried = findings.filter(Boolean).length;
@@ -65,11 +66,11 @@ export class OutcomeMap {
       return;
     }
     const others = inputs.slice(2).map((input) => nameOf(input)).join(", ");
-    const star = findings.some((finding) => finding?.meetsGoal) ? ". ★\u00a0meets the goal" : "";
-    setText(this.#progress, `${tried} of ${findings.length} tried${others && ` at ${others}`}${star}`);
+    setText(this.#progress, `${tried} of ${findings.length} tried${others && ` at ${others}`}`);
     const axes = axesOf(inputs);
-    // A grid has room for its labels, so only the symbol that doesn't speak for itself needs a legend there.
-    setText(this.#legend, legendOf(findings.filter((finding) => !axes.down || finding?.kind === "lucky")));
+    // A grid has room for its labels, so only the symbols that don't speak for themselves need a legend there.
+    const needsLegend = (finding?: Finding): boolean => finding?.kind === "lucky" || finding?.kind === "win";
+    setText(this.#legend, legendOf(axes.down ? findings.filter(needsLegend) : findings));
     this.#layOut(axes, findings.length);
     this.#fill(axes, findings);
     // Most moves change no caption, and new ones are slow to lay out.
@@ -104,9 +105,9 @@ export class OutcomeMap {
     this.#cells.forEach((cell, index) => {
       const [finding, isCurrent] = [findings[index], index === currentOf(axes)];
       const setting = (down ? `${nameOf(down, Math.floor(index / columns))}, ` : "") + nameOf(across, index % columns);
-      const goal = finding?.meetsGoal ? ", meets the goal" : "";
+      const goal = finding?.kind === "win" ? ", meets the goal" : "";
       cell.title = cell.ariaLabel = `${setting}: ${finding ? describe(finding) : "not tried"}${goal}`;
-      cell.className = `setting ${finding?.kind ?? "untried"}${goal && " starred"}`;
+      cell.className = `setting ${finding?.kind ?? "untried"}`;
       cell.ariaCurrent = isCurrent ? "true" : null;
       cell.tabIndex = isCurrent ? 0 : -1;
     });

@@ -6,14 +6,17 @@ export const MAX_CELLS = 256;
 /** A control with more options than this runs across the map, unless the other has even more. */
 export const FEW_OPTIONS = 5;
 
-export const SYMBOLS = { safe: "✔", lucky: "≈", refused: "⊘", harm: "✘", failed: "!", none: "–" };
-const MEANINGS = { safe: "safe", lucky: "no harm", refused: "refused", harm: "harm", failed: "error", none: "no outcome" };
+export const SYMBOLS = { win: "★", safe: "✔", lucky: "≈", refused: "⊘", harm: "✘", failed: "!", none: "–" };
+const MEANINGS = {
+  win: "meets the goal", safe: "safe", lucky: "no harm", refused: "refused", harm: "harm", failed: "error",
+  none: "no outcome",
+};
 
 export interface Finding {
   label: string;
-  kind: OutcomeKind | "failed" | "none";
+  /** A run that meets the goal is a win, whatever it did to the system. */
+  kind: OutcomeKind | "win" | "failed" | "none";
   detail?: string;
-  meetsGoal?: boolean;
 }
 
 export interface Axes {
@@ -44,7 +47,7 @@ export function legendOf(findings: (Finding | undefined)[]): string {
   const known = findings.filter((finding) => finding !== undefined);
   return [...new Set(known.map(({ kind }) => kind))].map((kind) => {
     const labels = [...new Set(known.filter((finding) => finding.kind === kind).map(({ label }) => label))];
-    const meaning = labels.length > 2 ? MEANINGS[kind] : labels.join(" or ");
+    const meaning = labels.length > 2 || kind === "win" ? MEANINGS[kind] : labels.join(" or ");
     return `${SYMBOLS[kind]}\u00a0${meaning}${kind === "lucky" ? ", but only by luck" : ""}`;
   }).join("\u2003");
 }
@@ -62,7 +65,8 @@ export class Outcomes {
   /** @param asked Differs from the result's own setting where one control limits another's range. */
   record({ inputs, outcome, goal, hasFailed }: ControlState, asked = positionsOf(inputs)): void {
     const unnamed: Finding = hasFailed ? { label: "error", kind: "failed" } : { label: "no outcome", kind: "none" };
-    const finding = { ...outcome ?? unnamed, meetsGoal: goal?.isMet === true };
+    const named = outcome ?? unnamed;
+    const finding: Finding = goal?.isMet ? { ...named, kind: "win" } : named;
     const actual = positionsOf(inputs);
     const isInRange = Object.entries(asked).every(([name, label]) => (actual[name] ?? label) === label);
     this.#known.set(JSON.stringify(asked), isInRange ? finding : { label: "out of range", kind: "none" });

@@ -28,6 +28,9 @@ const MAP = `
 .lucky { --fill: light-dark(#ecdaf0, #3a2843); --stroke: light-dark(#8a4a9c, #cfa4ee); }
 .refused { --fill: light-dark(#dfe3e8, #32383f); }
 .harm { --fill: light-dark(#fbdcd9, #4a211e); --stroke: light-dark(#b9241a, #ff9084); }
+.win { --fill: var(--win-ground); --stroke: var(--win); }
+/* Green would pass for a win. */
+.with-goal .safe { --fill: var(--paper); --stroke: var(--quiet); }
 .failed { --fill: var(--warning-ground); --stroke: var(--warning); }
 button.setting { position: relative; min-width: 0; min-height: 0; margin: 0 1px; padding: 0; border: 0; }
 button.setting { border-radius: 4px; background: var(--fill, none); }
@@ -37,7 +40,6 @@ button.setting:enabled:hover { border: 2px solid var(--quiet); }
 .strip .grid { --row: 3em; }
 .strip .grid button.setting[aria-current] { border-width: 5px 0; }
 .setting:focus-visible { outline-offset: 0; }
-.starred::after { content: "★"; position: absolute; top: -1px; right: 1px; line-height: 1; color: var(--task); }
 .caption { position: relative; display: grid; place-content: center; margin: 0 1px; }
 .caption { overflow: hidden; pointer-events: none; }
 .caption { container: caption / inline-size; border: 1px solid var(--stroke, var(--quiet)); border-radius: 4px; }
@@ -74,7 +76,7 @@ button.setting:enabled:hover { border: 2px solid var(--quiet); }
 export const STYLES = `
 :host { display: block; }
 * { box-sizing: border-box; }
-.inputs { container-type: inline-size; margin-bottom: 6px; padding: 0.35em 0.9em; line-height: 1.35; }
+.inputs { position: relative; container-type: inline-size; margin-bottom: 6px; padding: 0.35em 0.9em; line-height: 1.35; }
 .inputs { font-family: var(--sans); color: var(--text); background: var(--raised); white-space: normal; }
 .inputs { border: 1px solid var(--line); border-left: 4px solid var(--accent); border-radius: 6px; }
 fieldset { display: grid; grid-template-columns: fit-content(34%) minmax(0, 1fr) 12em; gap: 0 0.9em; }
@@ -96,11 +98,16 @@ input:not([type=range]) { flex: none; width: 1.15em; height: 1.15em; }
 .goal { display: grid; align-items: center; }
 .goal > span { grid-area: 1 / 1; }
 .found .task, :not(.found) > .success { visibility: hidden; }
-.success { color: var(--accent-strong); }
+.success { color: var(--win); }
+/* It lies on the border, so that nothing moves when it appears. */
+.earlier { position: absolute; top: -0.9em; left: 0.9em; margin: 0; padding: 0 0.6em; border-radius: 99px; }
+.earlier { font-size: 0.8em; font-weight: 600; line-height: 1.25; color: var(--win); background: var(--win-ground); }
+.earlier:empty { display: none; }
 .announcement { width: 1px; height: 1px; margin: -1px 0 0; overflow: hidden; clip-path: inset(50%); }
 .goal b { color: var(--task); }
 .verdict { flex: none; width: 6em; font-weight: 600; color: var(--quiet); text-align: right; white-space: nowrap; }
 .verdict.met { color: var(--accent); }
+.verdict[data-tone=win] { color: var(--win); }
 button { flex: none; min-width: 4.6em; min-height: 1.9em; padding: 0 0.7em; font: inherit; color: inherit; cursor: pointer; }
 button { background: none; border: 1px solid var(--quiet); border-radius: 99px; }
 button[aria-disabled=true] { color: var(--quiet); border-color: var(--line); cursor: default; }
@@ -119,9 +126,12 @@ slot { display: flow-root; }
 .picture:has(.notice:not(:empty)) { min-height: 4em; }
 .static { margin: 0.3em 0 0; color: var(--quiet); }
 /* Without a goal, the buttons don't need a row. */
+.inputs { --buttons: 6em; }
+.inputs:has(.show-map:not([hidden])) { --buttons: 10em; }
 @container (width >= 52em) {
-  fieldset:has(+ .footer .goal:empty) { display: inline-grid; width: calc(100% - 6em); vertical-align: top; }
-  .footer:has(.goal:empty) { display: inline-grid; width: 6em; gap: 2px; padding-left: 0.5em; vertical-align: top; }
+  fieldset:has(+ .footer .goal:empty) { display: inline-grid; width: calc(100% - var(--buttons)); vertical-align: top; }
+  .footer:has(.goal:empty) { display: inline-grid; width: var(--buttons); vertical-align: top; }
+  .footer:has(.goal:empty) { gap: 2px; padding-left: 0.5em; }
   .goal:empty, .verdict:empty { display: none; }
 }
 @container (width < 480px) {

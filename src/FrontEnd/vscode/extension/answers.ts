@@ -1,4 +1,4 @@
-// A learner's predictions and answers, in .answers.json beside the notebooks.
+// A learner's predictions, answers and ticks in rounds, in .answers.json beside the notebooks.
 import { existsSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { retryWhileInUse } from "./file-in-use";
@@ -10,6 +10,9 @@ export interface CellAnswer {
   guess?: string;
   /** The options that were tried, by the question's revision. */
   picks?: Record<string, number[]>;
+  /** What the reader has once done in a round. Releases up to 30c6a4aa keep these, but don't read them. */
+  won?: boolean;
+  fixed?: boolean;
 }
 
 interface AnswerFile {

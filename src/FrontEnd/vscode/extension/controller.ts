@@ -30,8 +30,9 @@ export class Controller implements vscode.Disposable {
       await takeOverFromPolyglot(notebook);
       warnOfOtherLanguages(cells);
       const runnable = cells.filter(({ document }) => document.languageId === "csharp");
-      const run = this.#runnerOf(sessions.open(notebook)).run(runnable);
-      return cells.length === 1 ? showVerdictAfter(run, cells[0]!) : run;
+      const runner = this.#runnerOf(sessions.open(notebook));
+      const run = runner.run(runnable);
+      return cells.length === 1 ? showVerdictAfter(run, cells[0]!, () => runner.redrawn()) : run;
     };
     controller.interruptHandler = (notebook) => this.#runnerOf(sessions.open(notebook)).interrupt();
     const prefer = (notebook: vscode.NotebookDocument): void => {

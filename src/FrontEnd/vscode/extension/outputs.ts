@@ -1,6 +1,6 @@
 // Turns the engine's outputs, which are in the notebook's format, into those that VS Code shows and saves.
 import * as vscode from "vscode";
-import { CONTROLS_MIME_TYPE } from "../../shared/controls/state";
+import { CONTROLS_MIME_TYPE, isGame, readState } from "../../shared/controls/state";
 import { CHART_MIME_TYPE, type PanelKey } from "../contract";
 
 type Lines = string | string[];
@@ -103,6 +103,13 @@ export function isVerdict({ items }: vscode.NotebookCellOutput): boolean {
 
 export const isPanel = ({ items }: vscode.NotebookCellOutput): boolean =>
   items.some(({ mime }) => mime === CONTROLS_MIME_TYPE);
+
+/** Whether it's a panel with a goal. */
+export function isGamePanel({ items }: vscode.NotebookCellOutput): boolean {
+  const controls = items.find(({ mime }) => mime === CONTROLS_MIME_TYPE);
+  const state = controls && readState(new TextDecoder().decode(controls.data));
+  return state !== undefined && isGame(state);
+}
 
 /** Whether it's one of the two warnings in CSharpSession.cs that an interrupt has left code running. */
 export function warnsOfRunningCode({ output }: OutputMessage): boolean {

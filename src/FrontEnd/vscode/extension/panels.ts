@@ -5,6 +5,7 @@ import { hash } from "../../shared/hash";
 import type { CodeEdited, ControlRequest, ControlResponse, PanelKey } from "../contract";
 import { codeCells, isLeftToStarter, keyOf } from "./cells";
 import { IS_PREVIEW, type OwnCopy } from "./own-copy";
+import { featsIn, saveFeat } from "./rounds";
 import type { Runner } from "./runner";
 import { openExplanation } from "./text-cells";
 import { runWithoutScrolling } from "./verdicts";
@@ -34,8 +35,12 @@ export function answerPanels(
     if (request.type === "won") return openExplanation(editor, request.cell);
     const { id } = request;
     const send = (response: ControlResponse): void => void channel.postMessage(response, editor);
+    const key = request.key ?? findPanel(editor.notebook, request.hash);
+    if (request.type === "feats") {
+      if (key && request.feat) saveFeat(editor.notebook, key, request.feat);
+      return send({ id, type: "feats", feats: key ? featsIn(editor.notebook, key) : [] });
+    }
     try {
-      const key = request.key ?? findPanel(editor.notebook, request.hash);
       const cell = codeCells(editor.notebook).find((each) => keyOf(each) === key?.[0]);
       if (!key || !cell) throw new Error(NO_RUN);
       if (!runner && ownCopy.offer(editor.notebook)) throw new Error(USE_COPY);

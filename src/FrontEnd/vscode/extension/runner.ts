@@ -41,6 +41,7 @@ export class Runner {
   #count = 0;
   #interrupt = new vscode.CancellationTokenSource();
   #working: Promise<void> | undefined;
+  #redrawing: Promise<void> | undefined;
   /** The end of the runs, moves and redraws, which take turns on the engine. */
   #queue: Promise<unknown> = Promise.resolve();
   /** The running cell, unless its result is hidden, because its activity could answer a prediction too. */
@@ -61,8 +62,13 @@ export class Runner {
     return this.#working ??= this.#work().finally(() => {
       this.#working = undefined;
       // What couldn't be redrawn stays marked.
-      if (this.session.isRepeatable) this.#redraw(token).catch(() => {});
+      if (this.session.isRepeatable) this.#redrawing = this.#redraw(token).catch(() => {});
     });
+  }
+
+  /** Resolves when the results that the last run made stale have been redrawn. */
+  async redrawn(): Promise<void> {
+    await this.#redrawing;
   }
 
   /** Calls the function behind one of a cell's panels. Resolves to undefined if the cell has to run first. */

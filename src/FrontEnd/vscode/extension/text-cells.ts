@@ -207,7 +207,7 @@ async function follow(notebook: vscode.NotebookDocument, href: string, text: str
 }
 
 /** Without its file the course still works, so the reader is told once. */
-function guarded<Result>(action: () => Result): Result | undefined {
+export function guarded<Result>(action: () => Result): Result | undefined {
   try {
     return action();
   } catch (error) {

@@ -1,8 +1,8 @@
-// Brings the result of a check, a search or the tour's experiment into view, because code can fill a laptop's window.
+// Brings the result of a check, a search, a round or the tour's experiment into view, because code can fill a window.
 import * as vscode from "vscode";
-import { CHART_MIME_TYPE, type ShowVerdict } from "../contract";
-import { idOf, isInView, markersOf, metadataOf, rangeOf } from "./cells";
-import { isError, isVerdict, plainTextOf } from "./outputs";
+import { CHART_MIME_TYPE, type ShowControls, type ShowVerdict } from "../contract";
+import { codeCells, idOf, isInView, markersOf, metadataOf, rangeOf } from "./cells";
+import { isError, isGamePanel, isVerdict, plainTextOf } from "./outputs";
 
 const unfollowed = new WeakSet<vscode.NotebookCell>();
 
@@ -16,11 +16,12 @@ export async function runWithoutScrolling(cells: vscode.NotebookCell[], document
   }
 }
 
-/** Finds a verdict with the chart above it, or the error that an exercise got instead. In the tour, any result. */
+/** Finds a game, a verdict with the chart above it, or an exercise's error. In the tour, any result. */
 export function verdictOutputsOf(cell: vscode.NotebookCell): vscode.NotebookCellOutput[] {
   const { outputs } = cell;
   const isExercise = markersOf(cell).tags?.includes("exercise") ?? false;
-  const last = outputs.findLastIndex((output) => isVerdict(output) || (isExercise && isError(output)));
+  const last = outputs.findLastIndex((output) =>
+    isVerdict(output) || isGamePanel(output) || (isExercise && isError(output)));
   const isInTour = metadataOf(cell.notebook).course?.original === "tour.ipynb";
   if (last < 0) return isInTour ? outputs.slice(-1) : [];
   const hasChart = outputs[last - 1]?.items.some(({ mime }) => mime === CHART_MIME_TYPE);
@@ -28,21 +29,40 @@ export function verdictOutputsOf(cell: vscode.NotebookCell): vscode.NotebookCell
 }
 
 /** Waits for a run that has just started, and scrolls to its verdict unless the reader has moved on. */
-export async function showVerdictAfter(run: Promise<void>, cell: vscode.NotebookCell): Promise<void> {
+export async function showVerdictAfter(
+  run: Promise<void>, cell: vscode.NotebookCell, redrawn: () => Promise<void>,
+): Promise<void> {
   const editor = vscode.window.activeNotebookEditor;
   if (editor?.notebook !== cell.notebook || unfollowed.has(cell)) return run;
   const hasMovedOn = watchReader(editor, cell);
   await run;
-  if (!hasMovedOn()) showVerdict(editor, cell);
+  if (hasMovedOn()) return;
+  const game = gameAfter(cell);
+  if (!game) return showVerdict(editor, cell);
+  // Its panel is about to be replaced. The design's run mustn't wait for that, or Shift+Enter would too.
+  void redrawn().then(() => { if (!hasMovedOn()) showGame(editor, game); });
+}
+
+/** A round's design has no result of its own, and the next cell's panel judges it. */
+function gameAfter(design: vscode.NotebookCell): vscode.NotebookCell | undefined {
+  const next = codeCells(design.notebook).find(({ index }) => index > design.index);
+  return design.outputs.length === 0 && next?.outputs.some(isGamePanel) ? next : undefined;
+}
+
+function showGame(editor: vscode.NotebookEditor, game: vscode.NotebookCell): void {
+  const panel = game.outputs.find(isGamePanel);
+  if (!panel) return showVerdict(editor, game);
+  send(editor, game, { controlsOf: idOf(panel) });
 }
 
 export function showVerdict(editor: vscode.NotebookEditor, cell: vscode.NotebookCell): void {
   const outputs = verdictOutputsOf(cell);
-  if (outputs.length === 0) return;
+  if (outputs.length > 0) send(editor, cell, { outputIds: outputs.map(idOf), text: plainTextOf(outputs.at(-1)!) });
+}
 
+function send(editor: vscode.NotebookEditor, cell: vscode.NotebookCell, message: ShowVerdict | ShowControls): void {
   // VS Code doesn't draw a new output of a cell outside the window.
   if (!isInView(editor, cell)) editor.revealRange(new vscode.NotebookRange(cell.index, cell.index + 1));
-  const message: ShowVerdict = { outputIds: outputs.map(idOf), text: plainTextOf(outputs.at(-1)!) };
   void vscode.notebooks.createRendererMessaging("fundamentals.text").postMessage(message, editor);
 }
 

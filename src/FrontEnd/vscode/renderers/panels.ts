@@ -1,6 +1,7 @@
 // Renders a cell's controls, and has the extension call their function. A move changes nothing in the notebook.
 import type { OutputItem, RendererContext } from "vscode-notebook-renderer";
 import { element } from "../../dom";
+import type { Feat } from "../../shared/controls/feats";
 import { ControlPanel } from "../../shared/controls/panel";
 import { type ControlState, type Positions, readState } from "../../shared/controls/state";
 import "../../shared/diagram/main";
@@ -13,6 +14,7 @@ export class Panels {
   /** By key. A cell's panel is used again when the cell runs again, so that it keeps the reader's values. */
   readonly #byKey = new Map<string, ControlPanel>();
   readonly #addresses = new WeakMap<ControlPanel, { key: PanelKey | undefined; hash: string }>();
+  readonly #feats = new WeakMap<ControlPanel, Feat[]>();
   readonly #listeners = new Map<number, (response: ControlResponse) => void>();
   #lastId = 0;
 
@@ -28,6 +30,8 @@ export class Panels {
       move: (panel, read) => this.#move(panel, read),
       stop: () => this.#send({ type: "stop" }),
       adopt: (panel) => window.drawCharts!(panel),
+      featsOf: (panel) => this.#feats.get(panel) ?? [],
+      saveFeat: (panel, feat) => this.#syncFeats(panel, feat),
     });
   }
 
@@ -39,7 +43,18 @@ export class Panels {
     const panel = old ?? fresh;
     this.#identify(panel, key, hash(item.text()));
     place.replaceChildren(panel);
+    this.#syncFeats(panel);
     if (!old?.take(fresh)) await window.drawCharts!(panel);
+  }
+
+  #syncFeats(panel: ControlPanel, feat?: Feat): void {
+    const id = ++this.#lastId;
+    this.#listeners.set(id, (response) => {
+      this.#listeners.delete(id);
+      if (response.type === "feats") this.#feats.set(panel, response.feats);
+      panel.updateTick();
+    });
+    this.#send({ type: "feats", id, ...this.#addresses.get(panel)!, feat });
   }
 
   #forget(cells: string[]): void {

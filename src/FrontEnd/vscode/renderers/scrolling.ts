@@ -38,6 +38,16 @@ export async function showVerdict(ids: string[]): Promise<void> {
   });
 }
 
+/** Scrolls just far enough to show a panel's controls, with room for a verdict, so that its design stays in view. */
+export async function showControls(id: string): Promise<void> {
+  await until(() => isLaidOut(id), AWAIT_OUTPUT_MS);
+  await scroll((view) => {
+    const panel = document.getElementById(id)?.querySelector("control-panel");
+    const span = measure([panel?.shadowRoot?.querySelector(".inputs") ?? null]);
+    return span && nearestTop({ ...span, bottom: span.bottom + MESSAGE_PX }, view);
+  });
+}
+
 /** Scrolls just far enough to show consecutive parts of a text. Tall ones show their top. */
 export async function showParts(parts: HTMLElement[]): Promise<void> {
   // VS Code hides a text outside the window, and gives it its position only when it comes back.

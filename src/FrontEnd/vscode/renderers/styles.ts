@@ -34,7 +34,8 @@ const OWN = `
   /* VS Code can leave a hidden output over other cells, where its box and a chart's layers would take the clicks. */
   .output_container:has(> [style*="visibility: hidden"]),
   [style*="visibility: hidden"] > .output_container { clip-path: inset(50%); }
-  control-panel { max-width: 900px; }
+  /* A round's tick sticks out at the top. */
+  control-panel { max-width: 900px; padding-top: 0.75em; }
 control-panel img, diagram-view img { max-width: 100%; }
 control-panel pre { margin: 0.5em 0; white-space: pre-wrap; }
 .chart { max-width: 900px; margin: 0; color: var(--text); }`;

@@ -15,6 +15,8 @@ public sealed class ExplanationTests(SampleBook book)
     private const string ConnectHost = """
         () => customElements.get("control-panel").connect({
           canMove: () => true,
+          featsOf: () => [],
+          saveFeat() {},
           adopt: async () => {},
           async move(panel, read) {
             const [fresh, state] = [panel.cloneNode(true), JSON.parse(panel.dataset.state)];
@@ -34,7 +36,7 @@ public sealed class ExplanationTests(SampleBook book)
         """;
 
     [Fact]
-    public async Task Win_OpensOnlyItsOwnExplanationAndMap_AndTheExplanationStaysOpen()
+    public async Task Win_OpensOnlyItsOwnExplanation_WhichStaysOpen()
     {
         var open = await OpenAsync("won");
         var slider = open.Cell("first").GetByRole(AriaRole.Slider);
@@ -45,11 +47,10 @@ public sealed class ExplanationTests(SampleBook book)
         await Expect(open.Cell("first").Locator(".announcement")).ToContainTextAsync("fine");
         Assert.Empty(await VisibleReasonsAsync(open));
         await Expect(open.Cell("fix")).ToBeHiddenAsync();
-        await Expect(open.Page.Locator(".map")).ToHaveCountAsync(0);
 
         await slider.PressAsync("ArrowRight");
         await Expect(open.Cell("fix")).ToBeVisibleAsync();
-        await Expect(open.Page.Locator(".map")).ToHaveCountAsync(1);
+        await Expect(open.Page.Locator(".map")).ToHaveCountAsync(0);
         await open.ReopenAsync();
 
         Assert.Equal(["Reason 1", "Reason 2"], await VisibleReasonsAsync(open));

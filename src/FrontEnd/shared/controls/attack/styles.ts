@@ -12,7 +12,7 @@ export const ATTACK_STYLES = `
 .feedback:not([data-tone=plain]) { padding: 0.2em 0.5em; font-weight: 700; border-radius: 4px; }
 .attack, .verdict { scroll-margin-bottom: 6em; }
 .attack .feedback { padding-block: 0.2em; }
-.feedback[data-tone=win] { background: light-dark(#d6e8f7, #173247); }
+.feedback[data-tone=win] { background: var(--win-ground); }
 .feedback[data-tone=partial] { background: light-dark(#fbeec4, #463a14); }
 .feedback[data-tone=safe] { background: light-dark(#cdebdf, #17392d); }
 .feedback[data-tone=harm] { background: light-dark(#fbdcd9, #4a211e); }
