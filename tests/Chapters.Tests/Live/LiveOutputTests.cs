@@ -16,6 +16,7 @@ public sealed class LiveOutputTests(LiveEngine engine)
     {
         var open = await engine.OpenBookAsync("00-start-here");
         var outputs = open.Outputs(Key).Locator("> *");
+        await open.Cell(Key).Locator("summary").ClickAsync();
 
         // The updates must not split the text into several elements.
         await open.EditCellAsync(Key, """

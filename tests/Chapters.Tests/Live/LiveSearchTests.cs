@@ -54,6 +54,7 @@ public sealed class LiveSearchTests(LiveEngine engine)
         var open = await engine.OpenBookAsync("00-start-here");
         var cell = open.Cell("setup");
         var count = cell.GetByText("so far");
+        await cell.Locator("summary").ClickAsync();
         await open.EditCellAsync("setup", EndlessSearch);
 
         await cell.Locator(".run").ClickAsync();

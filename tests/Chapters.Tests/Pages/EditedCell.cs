@@ -15,6 +15,7 @@ internal static class EditedCell
         page.SetDefaultTimeout(OpenPage.Patience);
         await page.GotoAsync($"http://localhost:{port}/00-start-here.html");
         var cell = page.Locator("#cell-1");
+        await cell.Locator("summary").ClickAsync();
         await cell.Locator(".edit").ClickAsync();
         await cell.Locator(".cm-content").FillAsync("#!import \"setup.csx\"\n$\"{6 * 7} from my edit\"");
         await page.Keyboard.PressAsync("Control+Enter");
