@@ -19,7 +19,9 @@ internal sealed partial record Sql(bool IsWrite, string Table, string Text)
 
         var values = Assignments.Describe(command, now);
         var text = string.Join(" and ", writes.Select(w => $"{w.Groups["verb"].Value.ToLowerInvariant()} {w.Groups["table"]}"));
-        return new(IsWrite: true, writes[0].Groups["table"].Value, values.Any() ? $"{text} ({string.Join(", ", values)})" : text);
+        if (values.Count > 0)
+            text += $" ({string.Join(", ", values)})";
+        return new(IsWrite: true, writes[0].Groups["table"].Value, text);
     }
 
     /// <summary>Tells whether handwritten SQL has one of the usual things that only SQLite accepts.</summary>
