@@ -54,6 +54,7 @@ public sealed class AttackInEditorTests
     private static async Task WriteNotebookAsync(string path)
     {
         var attack = NotebookText.Code(AttackedPayment.Attack, "hide-input");
+        attack["id"] = "attack";
         attack["metadata"]!["jupyter"] = new JsonObject { ["source_hidden"] = true };
         var cells = NotebookText.Of(NotebookText.Code("#!import \"setup.csx\""), NotebookText.Code(AttackedPayment.Design), attack);
         var notebook = NotebookDocument.Parse(cells, path)

@@ -106,8 +106,8 @@ button.setting:enabled:hover { border: 2px solid var(--quiet); }
 `,re=`
 :host { display: block; }
 * { box-sizing: border-box; }
-.inputs { position: relative; container-type: inline-size; margin-bottom: 6px; padding: 0.35em 0.9em; line-height: 1.35; }
-.inputs { font-family: var(--sans); color: var(--text); background: var(--raised); white-space: normal; }
+.inputs { container-type: inline-size; margin-bottom: 6px; padding: 0.35em 0.9em; line-height: 1.35; }
+.inputs { position: relative; font-family: var(--sans); color: var(--text); background: var(--raised); white-space: normal; }
 .inputs { border: 1px solid var(--line); border-left: 4px solid var(--accent); border-radius: 6px; }
 fieldset { display: grid; grid-template-columns: fit-content(34%) minmax(0, 1fr) 12em; gap: 0 0.9em; }
 fieldset { min-width: 0; margin: 0; padding: 0; border: 0; }
