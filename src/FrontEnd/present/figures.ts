@@ -91,11 +91,12 @@ export function sizeFigure(figure: HTMLElement, room: Size, { mayScroll = false 
   if (drawing && moment) return zoomIn(figure, room, drawing, moment);
   if (!drawing && !figure.matches(".chart")) return 1;
   const cut = drawing ? cropHeader(figure, drawing) : 0;
-  // A playback has its player under the drawing.
-  const whole = drawing?.playback
+  // A playback or a map has its player under the drawing.
+  const hasPlayer = viewOf(figure)?.hasPlayer ?? false;
+  const whole = drawing && hasPlayer
     ? { width: drawing.width, height: viewOf(figure)!.offsetHeight }
     : drawing ?? { width: CHART_WIDTH, height: required(figure, ".plot").offsetHeight };
-  const margin = drawing && cut > 0 ? blankBelow(drawing) : 0;
+  const margin = drawing && cut > 0 && !hasPlayer ? blankBelow(drawing) : 0;
   const size = { width: whole.width, height: whole.height - cut - margin };
   const fitted = scaleToFit(size, room);
   const scale = mayScroll && fitted < MIN_SCALE ? Math.min(room.width / size.width, MOMENT_SCALE) : fitted;
@@ -114,7 +115,7 @@ function cropHeader(figure: HTMLElement, { parts, above }: Drawing): number {
 
 /** The height of the margin at a diagram's bottom, which is cut off along with its header. */
 function blankBelow(drawing: Drawing): number {
-  return drawing.playback ? 0 : Math.min(drawing.height - bottomOf(drawing), SENTENCE_MARGIN);
+  return Math.min(drawing.height - bottomOf(drawing), SENTENCE_MARGIN);
 }
 
 /** Its pictures stand side by side, and so do a single picture and a table. Without a picture, text shrinks into it. */

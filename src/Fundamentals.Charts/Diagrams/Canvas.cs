@@ -198,6 +198,32 @@ internal sealed class Canvas(double width)
         _shapes.Append("</g>\n");
     }
 
+    /// <summary>Begins the part that FrontEnd/shared/diagram/film.ts copies and plays, on paper of its own.</summary>
+    public void BeginFilm(Box area)
+    {
+        _shapes.Append("<g class=\"film\">\n");
+        Rectangle(area, Ink.Paper, radius: 0);
+    }
+
+    public void EndFilm() => _shapes.Append("</g>\n");
+
+    /// <summary>Draws shapes that a film shows from some beat on. If they go again, the still picture hides them.</summary>
+    public void Cue(int from, int? until, Motion? motion, Action draw)
+    {
+        _shapes.Append("<g data-from=\"").Append(Px(from)).Append('"');
+        if (until is { } end)
+            _shapes.Append(" data-until=\"").Append(Px(end)).Append("\" display=\"none\"");
+        if (motion is not null)
+        {
+            _shapes.Append(motion.Kind is MotionKind.Grow ? " data-grow=\"" : " data-slide=\"")
+                .AppendJoin(' ', Whole(motion.From.X), Whole(motion.From.Y), Px(motion.Until)).Append('"');
+        }
+
+        _shapes.Append(">\n");
+        draw();
+        _shapes.Append("</g>\n");
+    }
+
     public void Arrow(Spot from, Spot to, Ink ink, double thickness, bool isDashed = false)
     {
         var length = double.Hypot(to.X - from.X, to.Y - from.Y);
@@ -267,6 +293,8 @@ internal sealed class Canvas(double width)
         var (whole, tenths) = Math.DivRem((int)((value * 10) + 0.500000000001), 10);
         return tenths == 0 ? whole.ToString(Invariant) : whole.ToString(Invariant) + "." + tenths.ToString(Invariant);
     }
+
+    private static string Whole(double value) => ((int)value).ToString(Invariant);
 
     private static string Exact(double value) =>
         Math.Round(value * 10) / 10 == value ? Px(value) : value.ToString(Invariant);

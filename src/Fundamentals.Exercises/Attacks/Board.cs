@@ -41,7 +41,12 @@ internal sealed class Board(PickedRun run, Diagram picture, AttackOptions option
     {
         var arrow = _map.ArrowOf(message.Flight)!;
         var text = $"{message.Quote} from {message.From} to {message.To}, at {Words.Time(message.SentAt)}";
-        return new(arrow.IsFaint ? OnFaintArrow : OnArrow, text, message.SentAt, arrow.Path, [.. _menu.On(message)]);
+        return new(arrow.IsFaint ? OnFaintArrow : OnArrow, text, message.SentAt, arrow.Path, [.. _menu.On(message)])
+        {
+            OnMap = picture.MapLayout?.ArrowOf(message.Flight.Sent.Id) is { } onMap
+                ? new(onMap.Path, new(onMap.Handle, MapSpace.HandleRadius), onMap.Label)
+                : null,
+        };
     }
 
     // A bar has a spot from each of its node's steps to the next. Faint steps count only if it has no others.
@@ -49,30 +54,50 @@ internal sealed class Board(PickedRun run, Diagram picture, AttackOptions option
     {
         var labeled = PickMenu.StepsOf(node, drawn.Where(message => !_map.ArrowOf(message.Flight)!.IsFaint));
         var steps = labeled is [] ? PickMenu.StepsOf(node, drawn) : labeled;
+        var onMap = picture.MapLayout?.BoxOf(node) is { } box ? new MapSpot(new(box.Middle(), box.Middle()), null, box) : null;
         foreach (var (index, step) in steps.Index())
         {
             var at = step.TimeAt(node)!.Value;
             var until = steps.ElementAtOrDefault(index + 1)?.TimeAt(node) ?? TimeSpan.MaxValue;
             var text = $"{node}, after it {(step.From == node ? "sends" : "gets")} {step.Quote} at {Words.Time(at)}";
-            yield return new(OnBar, text, at, _map.PartOf(node, at, until), [.. _menu.After(node, step)]);
+            yield return new(OnBar, text, at, _map.PartOf(node, at, until), [.. _menu.After(node, step)])
+            {
+                OnMap = onMap,
+            };
         }
     }
+
+    /// <summary>Where a spot is on the map: an arrow with its label, or a node's box.</summary>
+    private sealed record MapSpot(Leg Line, Handle? Handle, Box Box);
 
     private sealed record ClickSpot(string Kind, string Text, TimeSpan At, Leg Line, List<Offer> Offers)
     {
         public Handle? Handle { get; init; }
 
+        public MapSpot? OnMap { get; init; }
+
         public JsonObject ToJson() => new()
         {
             ["kind"] = Kind,
             ["text"] = Text,
-            ["line"] = new JsonArray((int)Line.From.X, (int)Line.From.Y, (int)Line.To.X, (int)Line.To.Y),
-            ["handle"] = Handle is null ? null : ToJson(Handle),
+            ["line"] = ToJson(Line),
+            ["handle"] = ToJson(Handle),
+            ["onMap"] = OnMap is null ? null : ToJson(OnMap),
             ["offers"] = new JsonArray([.. Offers.Select(ToJson)]),
         };
 
-        private static JsonObject ToJson(Handle handle) =>
-            new() { ["x"] = (int)handle.Center.X, ["y"] = (int)handle.Center.Y, ["room"] = (int)handle.Room };
+        private static JsonObject ToJson(MapSpot spot) => new()
+        {
+            ["line"] = ToJson(spot.Line),
+            ["handle"] = ToJson(spot.Handle),
+            ["box"] = new JsonArray((int)spot.Box.Left, (int)spot.Box.Top, (int)spot.Box.Width, (int)spot.Box.Height),
+        };
+
+        private static JsonArray ToJson(Leg line) => new((int)line.From.X, (int)line.From.Y, (int)line.To.X, (int)line.To.Y);
+
+        private static JsonObject? ToJson(Handle? handle) => handle is null
+            ? null
+            : new() { ["x"] = (int)handle.Center.X, ["y"] = (int)handle.Center.Y, ["room"] = (int)handle.Room };
 
         private static JsonObject ToJson(Offer offer) => new() { ["text"] = offer.Text, ["pick"] = offer.Pick.Token };
     }

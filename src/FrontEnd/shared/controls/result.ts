@@ -1,5 +1,6 @@
 // Reads a panel's outputs: what to announce, and how the reader was looking at them.
 import { element } from "../../dom";
+import type { DiagramView } from "../diagram/main";
 
 const MAX_TITLE = 200;
 
@@ -21,12 +22,21 @@ export function foldedStill({ "image/svg+xml": svg = "", "text/plain": alt = "" 
 const picturesOf = (panel: Element): ParentNode[] =>
   [...panel.querySelectorAll("diagram-view, .chart")].map((picture) => picture.shadowRoot ?? picture);
 
-/** Notes what is enlarged, scrolled and unfolded, and returns a function that does the same to the next outputs. */
+const diagramsOf = (panel: Element): DiagramView[] => [...panel.querySelectorAll<DiagramView>("diagram-view")];
+
+/** Plays the run that has won. */
+export function playWin(panel: Element): void {
+  diagramsOf(panel)[0]?.play();
+}
+
+/** Notes what is chosen, enlarged, scrolled and unfolded, and returns a function that does the same to the next outputs. */
 export function rememberView(panel: Element): () => void {
   const open = [...panel.querySelectorAll("details")].map((details) => details.open);
   const scrolls = picturesOf(panel).map((picture) => picture.querySelector(".enlarged, .full-size > .frame")
     && [...picture.querySelectorAll(".frame")].map(({ scrollLeft }) => scrollLeft));
+  const tabs = diagramsOf(panel).map(({ chosenTab }) => chosenTab);
   return () => {
+    diagramsOf(panel).forEach((diagram, index) => tabs[index] && diagram.choose(tabs[index]));
     panel.querySelectorAll("details").forEach((details, index) => { details.open ||= open[index] ?? false; });
     picturesOf(panel).forEach((picture, index) => {
       const lefts = scrolls[index];

@@ -44,6 +44,16 @@ export interface Playback {
   position: number;
 }
 
+/** A map's run. See Film in C#. */
+export interface Film {
+  /** Its shapes, each group with the beats at which it shows. They aren't safe to put on a page as they are. */
+  shapes: Element;
+  /** The style sheet that gives each color's replacement on a dark page. */
+  darkRules: string;
+  /** What happens at each beat. The still image shows the last one. */
+  beats: string[];
+}
+
 export interface Drawing {
   width: number;
   height: number;
@@ -53,13 +63,19 @@ export interface Drawing {
   below: Passage[];
   steps: Step[];
   playback: Playback | undefined;
+  film: Film | undefined;
+  /** The SVG of the view behind the other tab, if the run has both a map and a timeline. */
+  otherView: string | undefined;
 }
 
 /** Returns undefined for an image that isn't an SVG with a size. */
 export function readDrawing(address: string): Drawing | undefined {
   const [, data] = address.split("data:image/svg+xml;base64,");
   if (!data) return undefined;
-  const text = new TextDecoder().decode(Uint8Array.from(atob(data), (character) => character.charCodeAt(0)));
+  return readSvg(new TextDecoder().decode(Uint8Array.from(atob(data), (character) => character.charCodeAt(0))));
+}
+
+export function readSvg(text: string): Drawing | undefined {
   const svg = new DOMParser().parseFromString(text, "image/svg+xml").documentElement;
   const [width, height] = [Number(svg.getAttribute("width")), Number(svg.getAttribute("height"))];
   if (!(width > 0 && height > 0)) return undefined;
@@ -79,7 +95,14 @@ export function readDrawing(address: string): Drawing | undefined {
       later: step.getAttribute("later")?.split(",").map(boxOf) ?? [],
     })),
     playback: playbackOf(svg, all("frame").map((frame) => passageOf(frame).text)),
+    film: filmOf(svg, all("beat").map((beat) => passageOf(beat).text)),
+    otherView: svg.querySelector(`metadata[data-other-view="${VERSION}"]`)?.textContent,
   };
+}
+
+function filmOf(svg: Element, beats: string[]): Film | undefined {
+  const shapes = svg.querySelector("g.film");
+  return shapes ? { shapes, darkRules: svg.querySelector("style")?.textContent ?? "", beats } : undefined;
 }
 
 function playbackOf(svg: Element, captions: string[]): Playback | undefined {

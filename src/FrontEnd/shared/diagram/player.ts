@@ -1,11 +1,11 @@
 // The button and the slider that play a run, such as a QueuePlayback.
 import { button, element } from "../../dom";
+import { type Playable, prefersStillness, WIN_MS } from "./pace";
 
 /** How far and how often it moves. Under reduced motion, it shows a few frames for long enough to read each caption. */
-const pace = (): { frames: number; ms: number } =>
-  matchMedia("(prefers-reduced-motion: reduce)").matches ? { frames: 5, ms: 2500 } : { frames: 1, ms: 250 };
+const pace = (): { frames: number; ms: number } => prefersStillness() ? { frames: 5, ms: 2500 } : { frames: 1, ms: 250 };
 
-export class Player {
+export class Player implements Playable {
   /** Hidden from screen readers, which get the same text as the slider's value. */
   readonly caption = element("p", { className: "caption", ariaHidden: "true" });
   readonly inputs: HTMLElement[];
@@ -30,6 +30,12 @@ export class Player {
     this.#describe(position);
   }
 
+  playQuickly(): void {
+    this.#pause();
+    this.#play.textContent = "Pause";
+    this.#advanceTo(0, WIN_MS / this.#last);
+  }
+
   #describe(position: number): void {
     this.#scrubber.valueAsNumber = position;
     this.caption.textContent = this.#scrubber.ariaValueText = this.captions[position] ?? "";
@@ -47,11 +53,10 @@ export class Player {
     this.#advanceTo(position === this.#last || !this.#hasMoved ? 0 : position);
   }
 
-  #advanceTo(position: number): void {
+  #advanceTo(position: number, ms = pace().ms): void {
     this.#move(position);
     if (position === this.#last || !this.caption.isConnected) return this.#pause();
-    const { frames, ms } = pace();
-    this.#timer = window.setTimeout(() => this.#advanceTo(Math.min(this.#last, position + frames)), ms);
+    this.#timer = window.setTimeout(() => this.#advanceTo(Math.min(this.#last, position + pace().frames), ms), ms);
   }
 
   #pause(): void {

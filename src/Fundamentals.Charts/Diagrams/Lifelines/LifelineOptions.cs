@@ -5,6 +5,26 @@ namespace Fundamentals.Charts;
 /// <summary>Options for <see cref="Lifelines"/>.</summary>
 public sealed record LifelineOptions
 {
+    /// <summary>
+    /// Gets whether the diagram opens on its map, which suits a question about who talks to whom. A run that doesn't
+    /// fit a map still opens on the timeline. Default: false, so it opens on the timeline, which suits a race, and
+    /// has a map behind a tab if it has at least four nodes and clients.
+    /// </summary>
+    public bool OpensOnMap { get; init; }
+
+    /// <summary>
+    /// Gets where the nodes and clients stand on the map, so that they hold still from run to run. They count only if
+    /// every one that is drawn has a place. Default: none, so the map chooses.
+    /// </summary>
+    /// <example><c>Places = [new("Ann", 0, 0), new("Primary", 1, 0), new("Replica", 1, 1)]</c></example>
+    public IReadOnlyList<MapPlace> Places { get; init; } = [];
+
+    /// <summary>
+    /// Gets a time at which the map stops. It shows the last event up to then. Default: null, for the harm if there
+    /// is any, and otherwise the end.
+    /// </summary>
+    public TimeSpan? MapTime { get; init; }
+
     /// <summary>Gets whether distance means duration. Default: false, so time is spaced by events.</summary>
     public bool ToScale { get; init; }
 
@@ -92,6 +112,9 @@ public sealed record LifelineOptions
     /// <summary>Gets whether a long run is drawn whole, as an <see cref="Diagrams.Overview"/>.</summary>
     internal bool ShowsWholeRun { get; init; }
 
+    /// <summary>Gets the line under the map's title, if <see cref="Verdict"/> is about the timeline.</summary>
+    internal string? MapKey { get; init; }
+
     /// <summary>Gets which messages are bold and labeled, without a number or a sentence.</summary>
     internal Func<Message, bool>? Labeled { get; init; }
 
@@ -108,3 +131,9 @@ public sealed record LifelineOptions
 /// <param name="To">When it ends.</param>
 /// <param name="Label">What it is, such as "lease".</param>
 public sealed record LifelinePeriod(string Line, TimeSpan From, TimeSpan To, string Label);
+
+/// <summary>Where a node or client stands on a map. The columns and rows that are used fill the picture.</summary>
+/// <param name="Name">The name of the node or client.</param>
+/// <param name="Column">Its column, from the left. Up to three leave room for labels.</param>
+/// <param name="Row">Its row, from the top. There is room for three, and a fraction stands between two.</param>
+public sealed record MapPlace(string Name, double Column, double Row);

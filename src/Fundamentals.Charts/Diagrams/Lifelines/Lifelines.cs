@@ -90,11 +90,17 @@ public static class Lifelines
                 nameof(options));
         }
 
+        if (options.Places.FirstOrDefault(place => !double.IsFinite(place.Column + place.Row)) is { } nowhere)
+            throw new ArgumentException($"The place of '{nowhere.Name}' needs a finite column and row.", nameof(options));
+
         var narration = Narration.Of(trace, title, options.Stories);
         var whole = new Narrator(trace, options, narration).Tell();
         var (scene, axis) = options.ShowsWholeRun ? Summarize(whole) : Shorten(whole);
-        var layout = Spacing.Choose(scene, Callouts.Of(scene), axis);
-        return narration.Mark(new Drawing(scene, layout).Draw(narration.Title, Callouts.Verdict(scene)));
+        var (told, verdict) = (Callouts.Of(scene), Callouts.Verdict(scene));
+        var timeline = new Drawing(scene, Spacing.Choose(scene, told, axis)).Draw(narration.Title, verdict);
+        var mapVerdict = options.MapKey is { } key ? new Explanation(key, IsHarm: false) : verdict;
+        var map = MapDrawing.Draw(scene, told, narration.Title, mapVerdict);
+        return narration.Mark(map is null ? timeline : Tabs.Join(timeline, map, options.OpensOnMap));
     }
 
     private static (Scene Scene, TimeAxis Axis) Summarize(Scene whole)

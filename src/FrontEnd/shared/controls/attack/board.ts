@@ -6,16 +6,25 @@ export interface Offer {
   pick: string;
 }
 
-/** Something in the picture that can be clicked. */
-export interface Spot {
+/** Where a spot is, in its diagram's coordinates. */
+export interface Place {
+  line: [x1: number, y1: number, x2: number, y2: number];
+  /** Null for a faint arrow or a box, and where text leaves no room. */
+  handle: Handle | null;
+  /** On a map, an arrow's label or a node. */
+  box?: [x: number, y: number, width: number, height: number];
+}
+
+/** Something in the picture that can be clicked, with its place on the timeline. */
+export interface Spot extends Place {
   kind: "arrow" | "faint" | "bar";
   text: string;
-  /** In the diagram's coordinates. */
-  line: [x1: number, y1: number, x2: number, y2: number];
-  /** Null for a faint arrow, and where text leaves no room. */
-  handle: Handle | null;
   offers: Offer[];
+  onMap?: Place | null;
 }
+
+/** Lists the spots that a map shows, with their places there. */
+export const placeOnMap = (spots: Spot[]): Spot[] => spots.flatMap((spot) => spot.onMap ? [{ ...spot, ...spot.onMap }] : []);
 
 /** The circle or square that invites a click. */
 export interface Handle extends Point {
@@ -78,12 +87,20 @@ export function radiusOf({ room }: Handle, scale: number): number {
   return Math.max(OUTLINE * scale, Math.min(room - OUTLINE * scale, RADIUS * scale));
 }
 
-/** Finds what a click means: the handle under it, or else the nearest spot, or several if they overlap there. */
+function isInBox(point: Point, { box }: Spot): boolean {
+  if (!box) return false;
+  const [x, y, width, height] = box;
+  return point.x >= x && point.x <= x + width && point.y >= y && point.y <= y + height;
+}
+
+/** Finds what a click means: the handle or box under it, or else the nearest spot, or several if they overlap there. */
 export function spotsNear(point: Point, spots: Spot[], scale: number): Spot[] {
   const isHit = (handle: Handle): boolean =>
     Math.hypot(point.x - handle.x, point.y - handle.y) <= radiusOf(handle, scale) + OUTLINE * scale;
   const hit = spots.find(({ handle }) => handle && isHit(handle));
   if (hit) return [hit];
+  const boxed = spots.filter((spot) => isInBox(point, spot));
+  if (boxed.length > 0) return boxed;
   const least = Math.min(...spots.map((spot) => distance(point, spot)));
   return least < REACH * scale ? spots.filter((spot) => distance(point, spot) <= least + TIE * scale) : [];
 }

@@ -1,7 +1,8 @@
 // Marks the arrows and bars of a diagram that take clicks, and reports the clicks.
 import { shape } from "../../diagram/frame";
 import type { DiagramView } from "../../diagram/main";
-import { radiusOf, type Spot, spotsNear } from "./board";
+import type { Drawing } from "../../diagram/markers";
+import { placeOnMap, radiusOf, type Spot, spotsNear } from "./board";
 
 /** A square's half side as a share of a circle's radius, so that the squares don't outweigh the circles. */
 const SQUARE = 0.8;
@@ -23,16 +24,21 @@ function drawHandle(mark: SVGElement, { kind, handle }: Spot, scale: number): vo
 }
 
 export class Handles {
+  /** The view of the diagram that they are on. */
+  readonly drawing: Drawing;
+  readonly #spots: Spot[];
   readonly #marks: [Spot, SVGElement][] = [];
 
   /** @param isInviting Whether the handles pulse, to draw the first click. */
   constructor(
-    readonly view: DiagramView,
-    private readonly spots: Spot[],
+    view: DiagramView,
+    offered: Spot[],
     isInviting: boolean,
     private readonly onClick: (spots: Spot[], event: MouseEvent) => void,
     private readonly isBusy: () => boolean,
   ) {
+    this.drawing = view.drawing!;
+    const spots = this.#spots = this.drawing.film ? placeOnMap(offered) : offered;
     for (const layer of view.addLayers()) {
       layer.classList.add("spots");
       layer.classList.toggle("inviting", isInviting);
@@ -47,13 +53,17 @@ export class Handles {
   }
 
   light(spots: Spot[]): void {
-    for (const [spot, mark] of this.#marks) mark.classList.toggle("lit", spots.includes(spot));
+    for (const [spot, mark] of this.#marks) mark.classList.toggle("lit", spots.some(({ offers }) => offers === spot.offers));
   }
 
   #mark(spot: Spot): SVGElement {
     const [x1, y1, x2, y2] = spot.line;
     const mark = shape("g", { class: `on-${spot.kind}` });
     mark.append(shape("path", { d: `M${x1} ${y1}L${x2} ${y2}` }));
+    if (spot.box && spot.kind === "bar") {
+      const [x, y, width, height] = spot.box;
+      mark.append(shape("rect", { class: "box", x, y, width, height, rx: 5 }));
+    }
     if (spot.handle) mark.append(shape(spot.kind === "bar" ? "rect" : "circle", {}));
     this.#marks.push([spot, mark]);
     return mark;
@@ -83,6 +93,6 @@ export class Handles {
     const area = layer.viewBox.baseVal;
     const scale = area.width / width;
     const point = { x: area.x + (clientX - left) * scale, y: area.y + (clientY - top) * scale };
-    return spotsNear(point, this.spots, scaleOf(layer));
+    return spotsNear(point, this.#spots, scaleOf(layer));
   }
 }

@@ -12,7 +12,8 @@ const NOT_CLICKABLE = "You can't click this run. Edit the code to try again, or 
 
 function invitation({ spots }: Board): string {
   const hasBars = spots.some(({ kind }) => kind === "bar");
-  return `You are the network. Click a circle to attack a message${hasBars ? ", or a square to crash a service" : ""}.`;
+  if (hasBars && spots.every(({ kind }) => kind === "bar")) return "Click a service to crash it.";
+  return `You are the network. Click a circle to attack a message${hasBars ? ", or a service to crash it" : ""}.`;
 }
 
 export class AttackRow {
@@ -24,7 +25,7 @@ export class AttackRow {
   readonly #search = button("Show me", () => void this.moves.setAttack({ picks: this.#picks, wantsAnswer: true }));
   readonly #copy = button("Copy as C#", () => void this.#copyCode());
   readonly #menu = new Menu((hadFocus) => {
-    this.#handles?.light([]);
+    this.#light([]);
     if (hadFocus) this.#add.focus({ preventScroll: true });
   });
   readonly #role = new Role();
@@ -34,11 +35,14 @@ export class AttackRow {
     this.#feedback, this.#chips);
   /** From the latest run that didn't throw. */
   #board: Board | undefined;
-  #handles: Handles | undefined;
+  /** The latest two, which are on the picture's two tabs once both have been open. */
+  #handles: Handles[] = [];
+  readonly #onViewChange = (): void => this.#addHandles();
 
   /** @param area What surrounds the picture, inside the panel's shadow root. */
   constructor(private readonly panel: HTMLElement, area: HTMLElement, private readonly moves: Moves) {
     area.append(this.#lesson, this.#menu.root);
+    panel.addEventListener("viewchange", this.#onViewChange);
   }
 
   get #picks(): string[] {
@@ -60,6 +64,7 @@ export class AttackRow {
     this.#menu.close();
     this.#menu.root.remove();
     this.#lesson.remove();
+    this.panel.removeEventListener("viewchange", this.#onViewChange);
   }
 
   #showResult(board: Board): void {
@@ -118,9 +123,14 @@ export class AttackRow {
   #addHandles(): void {
     const view = this.panel.querySelector<DiagramView>("diagram-view");
     const canClick = this.moves.isCurrent && !this.root.closest("fieldset:disabled");
-    if (!view?.drawing || view === this.#handles?.view || !canClick) return;
+    if (!view?.drawing || this.#handles.some(({ drawing }) => drawing === view.drawing) || !canClick) return;
     const onClick = (spots: Spot[], { clientX: x, clientY: y }: MouseEvent): void => this.#offer(spots, { x, y });
-    this.#handles = new Handles(view, this.#board?.spots ?? [], this.#picks.length === 0, onClick, () => this.#menu.isOpen);
+    const added = new Handles(view, this.#board?.spots ?? [], this.#picks.length === 0, onClick, () => this.#menu.isOpen);
+    this.#handles = [...this.#handles.slice(-1), added];
+  }
+
+  #light(spots: Spot[]): void {
+    for (const handles of this.#handles) handles.light(spots);
   }
 
   /** Shows what can be done to one spot. Overlapping arrows and the keyboard get a list of spots first. */
@@ -128,12 +138,12 @@ export class AttackRow {
     if (!this.moves.isCurrent) return;
     const [only] = spots.length === 1 ? spots : [];
     if (only) {
-      this.#handles?.light(spots);
+      this.#light(spots);
       const offers = only.offers.map(({ text, pick }) => button(text, () => this.#set([...this.#picks, pick])));
       return this.#menu.open(only.text, offers, at);
     }
     const choices = spots.map((spot) => {
-      const light = (): void => this.#handles?.light([spot]);
+      const light = (): void => this.#light([spot]);
       return button(spot.text, () => this.#offer([spot], at), { onfocus: light, onpointerenter: light });
     });
     this.#menu.open("Which message or moment?", choices, at);

@@ -1,0 +1,170 @@
+using Fundamentals.Faults;
+
+namespace Fundamentals.Charts.Diagrams;
+
+/// <summary>Draws a run as boxes and arrows. What its earlier beats show is in the image too, hidden.</summary>
+internal sealed class MapDrawing
+{
+    /// <summary>Below a title and a verdict. A map starts here even without one, so that its boxes hold still.</summary>
+    private const double UsualTop = 62;
+
+    private const double HomeMargin = 5;
+    private const double ZoneMargin = 9;
+
+    private readonly Canvas _canvas;
+    private readonly MapLayout _layout;
+    private readonly Film _film;
+
+    private MapDrawing(Canvas canvas, MapLayout layout)
+    {
+        _canvas = canvas;
+        _layout = layout;
+        _film = layout.Film;
+    }
+
+    private int Last => _film.Beats.Count - 1;
+
+    /// <summary>Draws a scene, or returns null if a map wouldn't show it clearly.</summary>
+    public static Diagram? Draw(Scene scene, List<Callout> told, string title, Explanation? verdict)
+    {
+        var canvas = new Canvas(Canvas.UsualWidth);
+        var top = Math.Max(UsualTop, canvas.Heading(title, howToRead: "", verdict));
+        return MapLayout.Of(scene, told, top) is { } layout ? new MapDrawing(canvas, layout).Draw(told) : null;
+    }
+
+    private Diagram Draw(List<Callout> told)
+    {
+        var clock = new Spot(Canvas.Margin, _layout.Area.Bottom + 10);
+        _canvas.BeginFilm(_layout.Area with { Height = clock.Y + 10 - _layout.Area.Top });
+        DrawHomes();
+        DrawPartitions();
+        _layout.Arrows.ForEach(DrawLine);
+        _layout.Actors.ForEach(DrawActor);
+        _layout.Arrows.ForEach(DrawLabel);
+        foreach (var caption in _layout.Captions)
+            Cue(((Line)caption.Subject).Beat, Last + 1, () => caption.Draw(_canvas, shift: 0));
+        DrawClock(clock);
+        _canvas.EndFilm();
+        _canvas.EndPicture(clock.Y + 10);
+        var y = DrawSentences(clock.Y + 8);
+        if (SceneText.Untold(_film.Scene, told) is { } untold)
+            y = _canvas.Note(y - 4, untold, isHarm: true);
+        var diagram = _canvas.ToDiagram(y - 14, [Describe()]);
+        diagram.MapLayout = _layout;
+        return diagram;
+    }
+
+    /// <summary>Draws what is visible from one beat until just before another.</summary>
+    private void Cue(int from, int until, Action draw, Motion? motion = null) =>
+        _canvas.Cue(from, until <= Last ? until : null, motion, draw);
+
+    private void DrawHomes()
+    {
+        foreach (var city in _film.Scene.Trace.Whole.Homes.GroupBy(home => home.Value, home => home.Key))
+        {
+            var residents = city.Append(city.Key).Intersect(_film.Scene.Lines).ToList();
+            if (residents.Count > 1 && _layout.ZoneOf(residents, HomeMargin) is { } zone)
+                _canvas.Rectangle(zone, Ink.Card, radius: 18);
+        }
+    }
+
+    private void DrawPartitions()
+    {
+        var homes = _film.Scene.Trace.Whole.Homes;
+        foreach (var span in _film.Scene.Faults.Where(span => span.Fault.Kind is FaultKind.Partition or FaultKind.Isolate))
+        {
+            var beats = Enumerable.Range(0, Last + 1).Where(beat => _film.IsActive(span, beat)).ToList();
+            var victims = ActorState.VictimsOf(span.Fault);
+            var side = victims.Concat(homes.Keys.Where(user => victims.Contains(homes[user])));
+            var isComplete = !Barriers.IsPartial(span.Fault, _film.Scene.Trace.Nodes);
+            if (beats is [] || !isComplete || _layout.ZoneOf([.. side], ZoneMargin) is not { } zone)
+                continue;
+            Cue(beats[0], beats[^1] + 1, () => _canvas.Rectangle(zone, Hue.Fault.Fill, Hue.Fault.Line, 16, isDashed: true));
+        }
+    }
+
+    private void DrawActor(ActorBox actor)
+    {
+        foreach (var (index, (beat, state)) in actor.States.Index())
+        {
+            var until = index + 1 < actor.States.Count ? actor.States[index + 1].Beat : Last + 1;
+            Cue(beat, until, () => actor.Draw(_canvas, state));
+        }
+    }
+
+    private void DrawLine(MapArrow arrow)
+    {
+        var growth = new Motion(MotionKind.Grow, arrow.Path.From, arrow.Trip.Lands ?? Last);
+        DrawTrip(arrow, growth, isFinal => arrow.DrawLine(_canvas, isFinal));
+    }
+
+    // A label rides on its arrow's head until it has reached its place.
+    private void DrawLabel(MapArrow arrow)
+    {
+        var (trip, path) = (arrow.Trip, arrow.Path);
+        var place = path.From.Toward(path.To, arrow.LabelShare);
+        var arrival = double.Lerp(trip.Leaves, trip.Lands ?? Last, arrow.LabelShare);
+        var ride = new Motion(MotionKind.Slide, new(path.From.X - place.X, path.From.Y - place.Y), arrival);
+        DrawTrip(arrow, ride, isFinal => arrow.DrawLabel(_canvas, isFinal));
+    }
+
+    private void DrawTrip(MapArrow arrow, Motion motion, Action<bool> draw)
+    {
+        var (_, leaves, lands) = arrow.Trip;
+        if (arrow.ChangesOnLanding)
+        {
+            Cue(leaves, lands!.Value, () => draw(false), motion);
+            Cue(lands.Value, Last + 1, () => draw(true));
+        }
+        else
+        {
+            Cue(leaves, Last + 1, () => draw(true), motion);
+        }
+    }
+
+    private void DrawClock(Spot left)
+    {
+        foreach (var (index, beat) in _film.Beats.Index())
+        {
+            var time = Words.Time(beat.At);
+            _canvas.Markers.AddText("beat", $"{time}: {(beat.Text is "" ? "The run begins." : beat.Text)}");
+            Cue(index, index + 1, () => _canvas.Text(left, $"At {time}", Font.Value));
+        }
+
+        var key = string.Join(' ', ListOmissions());
+        if (key is not "")
+            _canvas.Text(left with { X = _canvas.Width - Canvas.Margin - Font.Small.WidthOf(key) }, key, Font.Small, Ink.Quiet);
+    }
+
+    private IEnumerable<string> ListOmissions()
+    {
+        if (_film.Scene.Hops.Exists(hop => hop.IsRoutine && hop.Sent <= _film.End))
+            yield return "Routine messages are left out.";
+        if (_film.EndsEarly)
+            yield return "The timeline shows what happens next.";
+    }
+
+    private double DrawSentences(double y)
+    {
+        foreach (var caption in _layout.Captions)
+        {
+            var line = (Line)caption.Subject;
+            var sentence = new NumberedSentence(caption.Number, line.Callout.Text, line.Callout.IsHarm);
+            if (caption.Lines is [])
+                y = _canvas.Sentence(new(Canvas.Margin, y + 5), _canvas.Width - (2 * Canvas.Margin), sentence);
+            else
+                _canvas.Markers.AddText("sentence", sentence.Text, sentence.Number, sentence.IsFault);
+            _canvas.Markers.AddStep(new(sentence.Text, _layout.SubjectOf(line)!.Value, sentence.Number));
+        }
+
+        return y;
+    }
+
+    private string Describe()
+    {
+        var actors = _layout.Actors.Select(actor => (actor.Name, State: $"{actor.States[^1].State}"))
+            .Where(actor => actor.State is not "")
+            .Select(actor => $" {Words.Name(actor.Name)}: {actor.State}.");
+        return $"Map at {Words.Time(_film.End)}.{string.Concat(actors)}";
+    }
+}

@@ -1,0 +1,109 @@
+namespace Fundamentals.Charts.Diagrams;
+
+/// <summary>Seats a map's actors on a grid of three by three, so that its links are short and pass through no box.</summary>
+internal sealed class Seating
+{
+    private const int Side = 3;
+    private const int Seats = Side * Side;
+    private const int Blocked = 100;
+    private const int Crossing = 30;
+
+    // By the columns and then the rows between a link's ends. Labels need width, so a vertical link is a poor one.
+    private static readonly int[][] LinkCosts = [[0, 60, 24], [0, 4, 14], [10, 40, 20]];
+
+    private readonly int _count;
+    private readonly (int One, int Other)[] _links;
+    private readonly (int User, int Home)[] _homes;
+
+    private Seating(Film film)
+    {
+        var names = film.Scene.Lines;
+        _count = names.Count;
+        _links = [.. film.Trips.Select(trip => trip.Link).Distinct().Select(link => Find(link.Item1, link.Item2))];
+        _homes = [.. film.Scene.Trace.Whole.Homes.Select(home => Find(home.Key, home.Value))];
+        _homes = Array.FindAll(_homes, home => home.User >= 0 && home.Home >= 0);
+
+        (int, int) Find(string one, string other) => (names.IndexOf(one), names.IndexOf(other));
+    }
+
+    public static List<MapPlace> Choose(Film film)
+    {
+        var seating = new Seating(film);
+        var seats = seating.Starts(film).Select(seating.Improve).MinBy(seating.CostOf)!;
+        return [.. film.Scene.Lines.Select((name, i) => new MapPlace(name, Column(seats[i]), Row(seats[i])))];
+    }
+
+    private static int Column(int seat) => seat / Side;
+
+    private static int Row(int seat) => seat % Side;
+
+    private static int Turn(int from, int via, int to) => Math.Sign(
+        ((Column(via) - Column(from)) * (Row(to) - Row(from))) - ((Row(via) - Row(from)) * (Column(to) - Column(from))));
+
+    private static int CostOf(int from, int to) =>
+        LinkCosts[Math.Abs(Column(from) - Column(to))][Math.Abs(Row(from) - Row(to))];
+
+    // Each start lists every seat, and the actors take the first ones.
+    private IEnumerable<int[]> Starts(Film film)
+    {
+        List<int> middleFirst = [3, 4, 5, 6, 7, 8, 0, 1, 2];
+        List<int> sidesFirst = [1, 7, 0, 8, 2, 6, 3, 4, 5];
+        List<int> nodesInTheMiddle = [];
+        foreach (var name in film.Scene.Lines)
+            nodesInTheMiddle.Add((film.IsUser(name) ? sidesFirst : middleFirst).Except(nodesInTheMiddle).First());
+        yield return [.. nodesInTheMiddle.Union(middleFirst)];
+        yield return [0, 3, 6, 8, 5, 2, 1, 4, 7];
+    }
+
+    private int[] Improve(int[] seats)
+    {
+        var (lowest, before) = (CostOf(seats), int.MaxValue);
+        while (lowest < before)
+        {
+            before = lowest;
+            for (var actor = 0; actor < _count; actor++)
+            {
+                for (var other = actor + 1; other < Seats; other++)
+                    lowest = SwapIfBetter(seats, actor, other, lowest);
+            }
+        }
+
+        return seats;
+    }
+
+    private int SwapIfBetter(int[] seats, int one, int other, int lowest)
+    {
+        (seats[one], seats[other]) = (seats[other], seats[one]);
+        var cost = CostOf(seats);
+        if (cost < lowest)
+            return cost;
+        (seats[one], seats[other]) = (seats[other], seats[one]);
+        return lowest;
+    }
+
+    private int CostOf(int[] seats)
+    {
+        // A story reads best if it starts on the left.
+        var cost = Column(seats[0]);
+        foreach (var (user, home) in _homes)
+            cost += 2 * CostOf(seats[user], seats[home]);
+        for (var i = 0; i < _links.Length; i++)
+        {
+            var (from, to) = (seats[_links[i].One], seats[_links[i].Other]);
+            cost += CostOf(from, to) + (IsBlocked(seats, from, to) ? Blocked : 0);
+            for (var j = 0; j < i; j++)
+                cost += Cross(from, to, seats[_links[j].One], seats[_links[j].Other]) ? Crossing : 0;
+        }
+
+        return cost;
+    }
+
+    private bool IsBlocked(int[] seats, int from, int to)
+    {
+        var hasMiddle = (Column(from) + Column(to)) % 2 == 0 && (Row(from) + Row(to)) % 2 == 0;
+        return hasMiddle && Array.IndexOf(seats, (from + to) / 2) < _count;
+    }
+
+    private static bool Cross(int a, int b, int c, int d) =>
+        Turn(a, b, c) * Turn(a, b, d) < 0 && Turn(c, d, a) * Turn(c, d, b) < 0;
+}
