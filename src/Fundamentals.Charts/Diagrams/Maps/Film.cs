@@ -65,9 +65,10 @@ internal sealed class Film
 
     /// <summary>
     /// Gets a value indicating whether a harmful response left a node that holds something else by the end. The still
-    /// picture would then hide the cause.
+    /// picture would then hide the cause. An author who chooses the time has seen to that.
     /// </summary>
-    public bool HidesCause => Trips.Exists(trip => trip.Hop is { IsHarm: true, Carries: { } held } && held.To <= End);
+    public bool HidesCause => Scene.Options.MapTime is null
+        && Trips.Exists(trip => trip.Hop is { IsHarm: true, Carries: { } held } && held.To <= End);
 
     public bool IsUser(string actor) => !Scene.Trace.Nodes.Contains(actor);
 

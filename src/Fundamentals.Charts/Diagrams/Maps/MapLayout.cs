@@ -9,6 +9,7 @@ internal sealed class MapLayout
     private const int MaxActors = 7;
     private const int MaxMessages = 16;
     private const int MaxPerLink = 4;
+    private const int MaxAttempts = 4;
     private const double MinArrowLength = 50;
 
     // Between the middles of the top and the bottom row, and at most between two rows.
@@ -98,15 +99,25 @@ internal sealed class MapLayout
     // A box that needs more width grows away from the picture's edge.
     private Box PlaceBox(ActorBox actor, double span)
     {
-        var place = Places.First(place => place.Name == actor.Name);
+        var place = PlaceOf(actor.Name);
         var across = ShareOf(place.Column, Places.Select(other => other.Column));
         var down = ShareOf(place.Row, Places.Select(other => other.Row));
-        var lanes = Film.Trips.Where(trip => trip.From == actor.Name || trip.To == actor.Name)
-            .CountBy(trip => trip.Link).Select(link => link.Value).DefaultIfEmpty().Max();
-        var height = Math.Max(actor.Box.Height, Ports.HeightFor(lanes));
+        var height = Math.Max(actor.Box.Height, HeightForArrows(place));
         var left = Canvas.Margin + (across * (Canvas.UsualWidth - (2 * Canvas.Margin) - actor.Box.Width));
         return new(left, Area.Top + RowMargin + (down * span) - (height / 2), actor.Box.Width, height);
     }
+
+    private double HeightForArrows(MapPlace own)
+    {
+        var sides = Film.Trips.Where(trip => trip.From == own.Name || trip.To == own.Name)
+            .Select(trip => PlaceOf(trip.From == own.Name ? trip.To : trip.From))
+            .Where(other => other.Column != own.Column)
+            .CountBy(other => other.Column < own.Column);
+        var arrows = sides.Select(side => side.Value).DefaultIfEmpty().Max();
+        return Math.Min(2 * (RowMargin - 1), Ports.HeightFor(arrows));
+    }
+
+    private MapPlace PlaceOf(string actor) => Places.First(place => place.Name == actor);
 
     private bool HasRoomForBoxes() => Actors.TrueForAll(actor =>
         Area.Holds(actor.Box) && !Actors.Exists(other => other != actor && other.Box.Meets(actor.Box.Grow(4))));
@@ -124,16 +135,36 @@ internal sealed class MapLayout
         return true;
     }
 
+    // The largest label goes first, and one that finds no room goes first in the next attempt.
+    private MapSpace? PlaceLabels()
+    {
+        var order = Arrows.OrderByDescending(arrow => arrow.Label.Width * arrow.Label.Height).ToList();
+        for (var attempt = 0; attempt < MaxAttempts; attempt++)
+        {
+            var space = new MapSpace(Area, Actors.Select(actor => actor.Box), Arrows);
+            if (order.Find(arrow => !space.TryPlace(arrow)) is not { } homeless)
+                return space;
+            order.Remove(homeless);
+            order.Insert(0, homeless);
+        }
+
+        return null;
+    }
+
     private bool TryAddText()
     {
-        var space = new MapSpace(Area, Actors.Select(actor => actor.Box), Arrows);
-        if (!Arrows.OrderByDescending(arrow => arrow.Label.Width * arrow.Label.Height).All(space.TryPlace))
+        if (PlaceLabels() is not { } space)
             return false;
         foreach (var (index, line) in Film.Lines.Index())
         {
             if (SubjectOf(line) is not { } subject)
                 return false;
-            var caption = space.PlaceSentence(line, index + 1, subject) ?? space.PlaceNumber(line, index + 1, subject);
+
+            // Between crowded arrows there is no room, but there may be some where the message ends.
+            var receiver = line.Callout.Subject is Hop hop ? BoxOf(hop.Message.To) : subject;
+            var caption = space.PlaceSentence(line, index + 1, subject)
+                ?? space.PlaceSentence(line, index + 1, receiver)
+                ?? space.PlaceNumber(line, index + 1, subject);
             if (caption is null)
                 return false;
             Captions.Add(caption);

@@ -16,8 +16,8 @@ internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> 
     // From the most to the least natural place along an arrow.
     private static readonly double[] Shares = [0.5, 0.62, 0.38, 0.72, 0.28, 0.82, 0.18];
 
-    // An arrow passes through its label's middle, or else through one end, so that the label leans off its neighbor.
-    private static readonly double[] Anchors = [0.5, 0, 1];
+    // An arrow passes through its label's middle, or else near one end, so that the label leans off its neighbor.
+    private static readonly double[] Anchors = [0.5, 0, 1, 0.25, 0.75];
 
     private static readonly double[] SentenceDistances = [8, 26, 50];
 
@@ -31,9 +31,10 @@ internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> 
         {
             var (share, anchor) = (Shares[i % Shares.Length], Anchors[i / Shares.Length]);
             var at = arrow.Path.From.Toward(arrow.Path.To, share);
-            var label = arrow.Label with { Left = at.X - (anchor * arrow.Label.Width), Top = at.Y - (arrow.Label.Height / 2) };
-            var handle = new Spot(anchor < 1 ? label.Left : label.Right, at.Y);
-            var footprint = label with { Left = label.Left - (anchor < 1 ? HandleRadius : 0), Width = label.Width + HandleRadius };
+            var (width, height) = (arrow.Label.Width, arrow.Label.Height);
+            var label = new Box(at.X - (anchor * width), at.Y - (height / 2), width, height);
+            var handle = new Spot(anchor <= 0.5 ? label.Left : label.Right, at.Y);
+            var footprint = label with { Left = Math.Min(label.Left, handle.X - HandleRadius), Width = width + HandleRadius };
             if (!IsFree(footprint))
                 continue;
             var covered = CountArrowsUnder(footprint, except: arrow);

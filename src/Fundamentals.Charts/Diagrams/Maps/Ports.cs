@@ -20,7 +20,7 @@ internal static class Ports
         Bottom,
     }
 
-    /// <summary>Gives the height that a box needs for so many arrows to one other box.</summary>
+    /// <summary>Gives the height that a box needs for so many arrows on one side.</summary>
     public static double HeightFor(int arrows) => ((arrows - 1) * LaneHeight) + (2 * Corner);
 
     /// <summary>Returns the path of each trip, in the same order.</summary>

@@ -44,6 +44,8 @@ internal sealed class Waits
             return isOpen ? $"has called {Words.Name(latest.First.Message!.To)}" : null;
         }
 
+        if (count == 0 && latest.EndedAt == latest.First.At)
+            return null;
         var areAcknowledgments = latest.Responses is [_, ..]
             && latest.Responses.TrueForAll(response => response.Message!.Body is Acknowledgment);
         var share = $"{count} of {latest.Calls} {(areAcknowledgments ? "OKs" : "responses")}";
@@ -55,9 +57,12 @@ internal sealed class Waits
         var wait = _byRequest.GetValueOrDefault(message.Request);
         if (happened.Kind is TraceKind.Send)
         {
-            // A state machine gives the requests that it sends together the same ID.
+            // A state machine gives the requests that it sends together the same ID. Any other known ID is that of a
+            // response, and a node that responds in the step in which it calls waits for none of those calls.
             if (wait is null || wait.IsMadeWith(happened))
                 AddCall(happened);
+            else if (_waits is [.., var latest] && latest.IsMadeWith(happened))
+                latest.EndedAt = happened.At;
         }
         else if (happened.Kind is TraceKind.Deliver or TraceKind.Timeout && wait?.Caller == happened.Node)
         {
