@@ -203,7 +203,7 @@ public sealed class MapTests
             ScheduledFault[] faults =
             [
                 new(Fault.Crash(replica), at, length),
-                new(Fault.Partition("Ann", replica), at, length),
+                new(Fault.Partition(["Ann"], [replica]), at, length),
                 new(Fault.LoseMessage("Ann", replica), TimeSpan.Zero),
                 new(Fault.DelayMessage("Ann", replica, length), TimeSpan.Zero),
                 new(Fault.DelayMessage(replica, "Ann", length), TimeSpan.Zero),
@@ -242,7 +242,7 @@ public sealed class MapTests
         return sim;
     }
 
-    private static void Replica(Service db)
+    private static void Replica(Simulator.Service db)
     {
         var held = "old";
         db.Map("new", () => { held = "new"; });

@@ -19,8 +19,7 @@ internal sealed class ShownMap
     }
 
     public TimeSpan Time =>
-        double.Parse(Texts.Single(text => text.StartsWith("At ", StringComparison.Ordinal))[3..^3], CultureInfo.InvariantCulture)
-            .Milliseconds;
+        TimeSpan.FromMilliseconds(Parse(Texts.Single(text => text.StartsWith("At ", StringComparison.Ordinal))[3..^3]));
 
     public List<string> Texts => [.. _cues.SelectMany(TextsOf)];
 
