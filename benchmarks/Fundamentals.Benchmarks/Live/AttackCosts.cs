@@ -3,11 +3,10 @@ using Microsoft.Playwright;
 namespace Fundamentals.Benchmarks.Live;
 
 /// <summary>Times the search that follows an edit of an attacked design, in CPU time of the whole browser.</summary>
-internal sealed class AttackCosts(IPage page, ICDPSession processes)
+internal sealed class AttackCosts(IPage page, BrowserCpu cpu)
 {
     private const int Rounds = 3;
     private const float PatienceMs = 120_000;
-    private const double IdleCpuShare = 0.05;
 
     // Holds back a request for a verdict and all that follow it, so that no other cell's run is counted.
     private const string HoldVerdicts = """
@@ -63,7 +62,7 @@ internal sealed class AttackCosts(IPage page, ICDPSession processes)
     {
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium });
-        var processes = await browser.NewBrowserCDPSessionAsync();
+        var cpu = new BrowserCpu(await browser.NewBrowserCDPSessionAsync());
         Console.WriteLine("| Attack | Verdict | First, CPU s | Median, CPU s |\n|---|---|--:|--:|");
         foreach (var edit in Edits.Where(edit => attacks is [] || attacks.Contains(edit.Attack)))
         {
@@ -71,7 +70,7 @@ internal sealed class AttackCosts(IPage page, ICDPSession processes)
             var page = await browser.NewPageAsync(new() { ReducedMotion = ReducedMotion.Reduce });
             page.SetDefaultTimeout(PatienceMs);
             await page.AddInitScriptAsync(HoldVerdicts);
-            var costs = new AttackCosts(page, processes);
+            var costs = new AttackCosts(page, cpu);
             await costs.OpenAsync(new Uri(new Uri(book), $"{edit.Chapter}.html"));
             await costs.MeasureAsync(edit);
             await page.CloseAsync();
@@ -102,36 +101,16 @@ internal sealed class AttackCosts(IPage page, ICDPSession processes)
             await page.Keyboard.InsertTextAsync($"{code}\nconst int Round{round} = 0;");
             await design.Locator(".run").ClickAsync();
             await page.WaitForFunctionAsync("() => window.held.length > 0");
-            var before = await CpuSecondsWhenIdleAsync();
+            var before = await cpu.SecondsWhenIdleAsync();
             await page.EvaluateAsync("() => window.held[0]()");
             await verdict.Filter(new() { HasNotText = "Trying" }).WaitForAsync();
-            seconds.Add(await CpuSecondsAsync() - before);
+            seconds.Add(await cpu.SecondsAsync() - before);
             await page.EvaluateAsync("() => window.held.splice(0).slice(1).forEach((send) => send())");
         }
 
         var tone = await verdict.GetAttributeAsync("data-tone");
         var median = seconds.Order().ElementAt(Rounds / 2);
         Console.WriteLine($"| {edit.Chapter} {edit.Attack} | {tone} | {seconds[0]:F2} | {median:F2} |");
-    }
-
-    // A new page prepares the editor and saves the book for offline use, which isn't the verdict's cost.
-    private async Task<double> CpuSecondsWhenIdleAsync()
-    {
-        var latest = await CpuSecondsAsync();
-        while (true)
-        {
-            var earlier = latest;
-            await Task.Delay(TimeSpan.FromSeconds(1));
-            latest = await CpuSecondsAsync();
-            if (latest - earlier < IdleCpuShare)
-                return latest;
-        }
-    }
-
-    private async Task<double> CpuSecondsAsync()
-    {
-        var answer = (await processes.SendAsync("SystemInfo.getProcessInfo"))!.Value;
-        return answer.GetProperty("processInfo").EnumerateArray().Sum(process => process.GetProperty("cpuTime").GetDouble());
     }
 
     private sealed record Edit(string Chapter, string Attack, string Design, string Find, string Replacement)

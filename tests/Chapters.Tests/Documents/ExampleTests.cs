@@ -133,15 +133,22 @@ public sealed class ExampleTests
     [Trait("Runs", "InCi")]
     public async Task DiagramGuide_FirstListing_DrawsThePictureShown()
     {
-        var picture = Path.Combine(Book.Root, "docs", "images", "lifelines.svg");
         using var session = await StartAsync();
 
         var drawn = await ResultOfAsync(session, new Listings("docs/diagrams.md").Code[0], "image/svg+xml");
 
-        if (Environment.GetEnvironmentVariable("FUNDAMENTALS_ACCEPT_SNAPSHOTS") == "1")
-            await File.WriteAllTextAsync(picture, drawn, TestContext.Current.CancellationToken);
-        var shown = await File.ReadAllTextAsync(picture, TestContext.Current.CancellationToken);
-        Assert.True(shown == drawn, $"To redraw {picture}, run this test with FUNDAMENTALS_ACCEPT_SNAPSHOTS=1.");
+        await AssertIsShownAsync("lifelines.svg", drawn);
+    }
+
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public async Task DiagramGuide_SecondListing_DrawsTheReadmesMap()
+    {
+        using var session = await StartAsync(new Listings("docs/diagrams.md").Code[1]);
+
+        var drawn = await session.TextOfAsync("Console.Write(map.ToLoopingSvg());");
+
+        await AssertIsShownAsync("map.svg", drawn);
     }
 
     [Theory]
@@ -151,6 +158,15 @@ public sealed class ExampleTests
         typeof(FaultSearch).Assembly.GetName().Version!.ToString(3),
         XElement.Parse($"<Project>{new Listings(page).ProjectSettings}</Project>").Descendants("PackageReference").Single()
             .Attribute("Version")!.Value);
+
+    private static async Task AssertIsShownAsync(string name, string drawn)
+    {
+        var picture = Path.Combine(Book.Root, "docs", "images", name);
+        if (Environment.GetEnvironmentVariable("FUNDAMENTALS_ACCEPT_SNAPSHOTS") == "1")
+            await File.WriteAllTextAsync(picture, drawn, TestContext.Current.CancellationToken);
+        var shown = await File.ReadAllTextAsync(picture, TestContext.Current.CancellationToken);
+        Assert.True(shown == drawn, $"To redraw {picture}, run this test with FUNDAMENTALS_ACCEPT_SNAPSHOTS=1.");
+    }
 
     private static async Task<CSharpSession> StartAsync(params string[] cells)
     {

@@ -44,6 +44,21 @@ public sealed class LiveAttackTests(LiveEngine engine)
         Assert.Empty(open.Problems);
     }
 
+    [Fact]
+    public async Task Map_TakesClicks_PlaysTheFirstWin_AndKeepsTheReadersTab()
+    {
+        var open = await engine.OpenFrozenAsync("00-start-here");
+        await open.Page.EmulateMediaAsync(new() { ReducedMotion = ReducedMotion.NoPreference });
+        var attack = open.Page.Locator(".cell[data-key]:has(> .code)").Nth(2);
+        await attack.Locator(".edit").ClickAsync();
+        await RunAsync(attack, AttackedQuorum.Attack);
+
+        await AttackedQuorum.WinAndWatchAsync(attack.Locator(".outputs > control-panel"));
+
+        Assert.Empty(await Axe.ComplaintsAroundControlsAsync(open, "map"));
+        Assert.Empty(open.Problems);
+    }
+
     private static async Task RunAsync(ILocator cell, string code)
     {
         await cell.Locator(".cm-content").FillAsync(code);

@@ -180,6 +180,14 @@ public sealed class MapTests
         Assert.Contains(Name, new SvgLayout(ShownMap.OtherViewOf(diagram)!).Prose);
     }
 
+    [Fact]
+    public void LoopingSvg_OfATimeline_SaysWhatToSet()
+    {
+        var timeline = Lifelines.Of(Run(Shop(["Paris", "Oslo"], quorum: 2)));
+
+        Assert.Contains("OpensOnMap", Assert.Throws<InvalidOperationException>(timeline.ToLoopingSvg).Message);
+    }
+
     private static List<(ulong Seed, Simulation Sim, Diagram Diagram)> SeededMaps()
     {
         var maps = Enumerable.Range(1, Seeds)
