@@ -45,6 +45,7 @@ public sealed class ControlSweepTests
         {
             var attacked = await start.AddAsync(pick);
             Assert.False(attacked.Finding.Contains("didn't strike"), $"{cell.Id}: {text}");
+            Assert.True(attacked.OpensOnMap || !start.OpensOnMap, $"{cell.Id} loses its map after {text}.");
         }
 
         Assert.True((await start.ShowMeAsync()).Status is "broken", $"{cell.Id} has a goal that no click reaches.");
@@ -59,6 +60,7 @@ public sealed class ControlSweepTests
         {
             var moved = await start.MoveAsync(positions);
             Assert.False(moved.HasFailed, $"{cell.Id}: {moved.Text}");
+            Assert.True(moved.OpensOnMap || !start.OpensOnMap, $"{cell.Id} loses its map: {moved.Text}");
             texts.Add(moved.Text[..moved.Text.LastIndexOf('\n')]);
         }
 
@@ -72,6 +74,7 @@ public sealed class ControlSweepTests
         Assert.True(solution is not null, $$"""{{cell.Id}} needs metadata such as "goal": { "Load": "50 requests/s" }.""");
         var solved = await start.SetAsync(solution.Select(value => (value.Key, $"{value.Value}")));
         Assert.True(solved.IsGoalMet, $"{cell.Id} doesn't reach its goal: {solved.Text}");
+        Assert.True(solved.OpensOnMap || !start.OpensOnMap, $"{cell.Id} loses its map when it's won.");
     }
 
     private static KeyValuePair<string, string> At(ShownControls.Input input, int position) =>

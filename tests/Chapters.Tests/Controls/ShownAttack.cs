@@ -25,7 +25,9 @@ internal sealed class ShownAttack(ShownControls controls)
         from offer in spot!["offers"]!.AsArray()
         select ($"{spot["text"]}: {offer!["text"]}", $"{offer["pick"]}");
 
-    public XElement Svg => controls.Svg;
+    public XElement Timeline => controls.Timeline;
+
+    public bool OpensOnMap => controls.OpensOnMap;
 
     public JsonArray Spots => Board["spots"]!.AsArray();
 

@@ -26,9 +26,16 @@ internal sealed class ShownControls(CSharpSession session, string id, MimeBundle
 
     public string Text => bundle.Text!;
 
-    /// <summary>Gets the result's first diagram.</summary>
-    public XElement Svg => XElement.Parse(ControlBundle.StateOf(bundle)!["outputs"]!.AsArray()
-        .Select(output => (string?)output!["image/svg+xml"]).OfType<string>().First());
+    /// <summary>Gets a value indicating whether the result has a diagram that opens on its map.</summary>
+    public bool OpensOnMap => Svg?.Elements().Any(part => (string?)part.Attribute("class") == "film") ?? false;
+
+    /// <summary>Gets the timeline of the result's first diagram, whichever tab opens.</summary>
+    public XElement Timeline => OpensOnMap
+        ? XElement.Parse(Svg!.Elements().Single(part => part.Attribute("data-other-view") is not null).Value)
+        : Svg!;
+
+    private XElement? Svg => ControlBundle.StateOf(bundle)!["outputs"]!.AsArray()
+        .Select(output => (string?)output!["image/svg+xml"]).OfType<string>().Select(XElement.Parse).FirstOrDefault();
 
     public static IEnumerable<ShownControls> In(CSharpSession session, IEnumerable<CellOutput> outputs) =>
         outputs.OfType<DisplayOutput>().Where(output => ControlBundle.StateOf(output.Data) is not null)

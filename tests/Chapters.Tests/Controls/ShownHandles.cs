@@ -18,7 +18,7 @@ internal sealed class ShownHandles(ShownAttack run)
     // A label is a box of the same height, and a circle mustn't cover that either.
     private readonly List<(Vector2 Min, Vector2 Max)> _bars =
     [
-        .. from shape in run.Svg.Elements()
+        .. from shape in run.Timeline.Elements()
            where shape.Name.LocalName == "rect" && (float?)shape.Attribute("height") == BarHeight
            let corner = new Vector2((float)shape.Attribute("x")!, (float)shape.Attribute("y")!)
            select (corner, corner + new Vector2((float)shape.Attribute("width")!, BarHeight)),

@@ -15,7 +15,7 @@ public sealed class AttackInEditorTests
     {
         await using var server = new CodeServer();
         await server.InstallAsync();
-        await WriteNotebookAsync(Path.Combine(server.Workspace, Name));
+        await WriteNotebookAsync(Path.Combine(server.Workspace, Name), AttackedPayment.Attack);
         var window = await server.OpenAsync(Name);
         await window.TrustAsync(direction: -1, waitsForFolding: false);
 
@@ -35,7 +35,7 @@ public sealed class AttackInEditorTests
     {
         await using var server = new CodeServer();
         await server.InstallAsync();
-        await WriteNotebookAsync(Path.Combine(server.Workspace, Name));
+        await WriteNotebookAsync(Path.Combine(server.Workspace, Name), AttackedPayment.Attack);
         var window = await server.OpenAsync(Name);
         await window.TrustAsync(direction: -1, waitsForFolding: false);
         await window.Page.SetViewportSizeAsync(1280, 800);
@@ -51,9 +51,21 @@ public sealed class AttackInEditorTests
             .ToBeInViewportAsync(new() { Ratio = 0.9f, Timeout = (float)Patience.Limit.TotalMilliseconds });
     }
 
-    private static async Task WriteNotebookAsync(string path)
+    [Fact]
+    public async Task Map_TakesClicks_PlaysTheFirstWin_AndKeepsTheReadersTab()
     {
-        var attack = NotebookText.Code(AttackedPayment.Attack, "hide-input");
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        await WriteNotebookAsync(Path.Combine(server.Workspace, Name), AttackedQuorum.Attack);
+        var window = await server.OpenAsync(Name);
+        await window.TrustAsync(direction: -1, waitsForFolding: false);
+
+        await AttackedQuorum.WinAndWatchAsync(window.Text.Locator("control-panel"));
+    }
+
+    private static async Task WriteNotebookAsync(string path, string game)
+    {
+        var attack = NotebookText.Code(game, "hide-input");
         attack["id"] = "attack";
         attack["metadata"]!["jupyter"] = new JsonObject { ["source_hidden"] = true };
         var cells = NotebookText.Of(NotebookText.Code("#!import \"setup.csx\""), NotebookText.Code(AttackedPayment.Design), attack);
