@@ -119,7 +119,7 @@ internal sealed class MapCosts(IPage page, ILocator panel)
 
     private Task PressAsync(string selector) => panel.Locator(selector).First.DispatchEventAsync("click");
 
-    private Task SettleAsync() => panel.EvaluateAsync("""
+    private async Task SettleAsync() => await panel.EvaluateAsync("""
         (panel) => new Promise((done) => {
           const check = () => panel.ariaBusy || done();
           new MutationObserver(check).observe(panel, { attributes: true });

@@ -10,32 +10,31 @@ internal sealed class MapArrow
 
     private const double Padding = 9;
     private const double LabelHeight = 20;
-    private const double FateHeight = 13;
-    private const double MaxLabelWidth = 190;
+    private const double LineHeight = 14;
+    private const double MaxLineWidth = 140;
 
     private readonly bool _isFaded;
     private readonly Hue _hue;
+    private readonly List<string> _lines;
+
+    /// <summary>What became of it, unless it simply arrived.</summary>
+    private readonly string? _fate;
 
     public MapArrow(Film film, Trip trip, Leg path)
     {
         Trip = trip;
         _isFaded = trip.Lands is not null && !IsStruck && (Hop.IsLate || film.Waits.IsUnneeded(Hop));
         _hue = HueOf(Hop, film.Scene);
-        Text = Font.Value.Fit(Hop.Label, MaxLabelWidth);
-        Fate = FindFate(film.Waits) is { } fate ? Font.Small.Fit(fate, MaxLabelWidth) : null;
+        var lineCount = Font.Value.WidthOf(Hop.Label) > MaxLineWidth ? 2 : 1;
+        _lines = Caption.Split(Hop.Label, lineCount).ConvertAll(line => Font.Value.Fit(line, MaxLineWidth));
+        _fate = FindFate(film.Waits) is { } fate ? Font.Small.Fit(fate, MaxLineWidth) : null;
         Path = trip.Lands is null || IsLost ? new(path.From, path.From.Toward(path.To, Partway)) : path;
-        var width = Math.Max(Font.Value.WidthOf(Text), Font.Small.WidthOf(Fate ?? "")) + (2 * Padding);
-        Label = new(0, 0, width, LabelHeight + (Fate is null ? 0 : FateHeight));
+        Label = MeasureLabel(default, _fate);
     }
 
     public Trip Trip { get; }
 
     public Leg Path { get; }
-
-    public string Text { get; }
-
-    /// <summary>Gets what became of it, unless it simply arrived.</summary>
-    public string? Fate { get; }
 
     public Box Label { get; set; }
 
@@ -49,7 +48,7 @@ internal sealed class MapArrow
     public Box Tip => Geometry.Around(Path.To, 16, 16);
 
     /// <summary>Gets a value indicating whether it looks different once it has landed.</summary>
-    public bool ChangesOnLanding => Trip.Lands is not null && (Fate is not null || Hop.IsHarm);
+    public bool ChangesOnLanding => Trip.Lands is not null && (_fate is not null || Hop.IsHarm);
 
     private Hop Hop => Trip.Hop;
 
@@ -75,15 +74,18 @@ internal sealed class MapArrow
     public void DrawLabel(Canvas canvas, bool isFinal)
     {
         var isFaded = isFinal && _isFaded;
-        var box = isFinal ? Label : Geometry.Around(Label.Middle(), Font.Value.WidthOf(Text) + (2 * Padding), LabelHeight);
+        var fate = isFinal ? _fate : null;
+        var box = MeasureLabel(Label.Middle(), fate);
         canvas.Rectangle(box, isFaded ? Ink.Paper : _hue.Fill, InkOf(isFinal), radius: LabelHeight / 2);
         var middle = new Spot(box.Middle().X, box.Top + (LabelHeight / 2));
-        canvas.CenteredText(middle, Text, Font.Value, isFaded ? Ink.Quiet : Ink.Text);
-        if (isFinal && Fate is not null)
+        foreach (var line in _lines)
         {
-            var ink = IsStruck ? Hue.Fault.Line : Ink.Quiet;
-            canvas.CenteredText(middle with { Y = middle.Y + FateHeight }, Fate, Font.Small, ink);
+            canvas.CenteredText(middle, line, Font.Value, isFaded ? Ink.Quiet : Ink.Text);
+            middle = middle with { Y = middle.Y + LineHeight };
         }
+
+        if (fate is not null)
+            canvas.CenteredText(middle, fate, Font.Small, IsStruck ? Hue.Fault.Line : Ink.Quiet);
     }
 
     // A message that changes nothing still has the color of the value that it names.
@@ -93,6 +95,13 @@ internal sealed class MapArrow
             ? scene.Lines.SelectMany(scene.Holdings.Of).FirstOrDefault(held => held.Label == hop.Label)
             : null;
         return named?.Hue ?? hop.Hue;
+    }
+
+    private Box MeasureLabel(Spot middle, string? fate)
+    {
+        var width = Math.Max(_lines.Max(Font.Value.WidthOf), Font.Small.WidthOf(fate ?? ""));
+        var extraLines = _lines.Count - 1 + (fate is null ? 0 : 1);
+        return Geometry.Around(middle, width + (2 * Padding), LabelHeight + (extraLines * LineHeight));
     }
 
     private Ink InkOf(bool isFinal)

@@ -29,7 +29,7 @@ internal sealed class Seating
     public static List<MapPlace> Choose(Film film)
     {
         var seating = new Seating(film);
-        var seats = seating.Starts(film).Select(seating.Improve).MinBy(seating.CostOf)!;
+        var seats = Starts(film).Select(seating.Improve).MinBy(seating.CostOf)!;
         return [.. film.Scene.Lines.Select((name, i) => new MapPlace(name, Column(seats[i]), Row(seats[i])))];
     }
 
@@ -44,7 +44,7 @@ internal sealed class Seating
         LinkCosts[Math.Abs(Column(from) - Column(to))][Math.Abs(Row(from) - Row(to))];
 
     // Each start lists every seat, and the actors take the first ones.
-    private IEnumerable<int[]> Starts(Film film)
+    private static IEnumerable<int[]> Starts(Film film)
     {
         List<int> middleFirst = [3, 4, 5, 6, 7, 8, 0, 1, 2];
         List<int> sidesFirst = [1, 7, 0, 8, 2, 6, 3, 4, 5];
