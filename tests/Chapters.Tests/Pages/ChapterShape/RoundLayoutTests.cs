@@ -1,5 +1,4 @@
 using System.Text.Json.Nodes;
-using Microsoft.Playwright;
 using static Chapters.Tests.Pages.ChapterShape.SampleChapter;
 using static Fundamentals.Tests.Shared.NotebookText;
 using static Microsoft.Playwright.Assertions;
