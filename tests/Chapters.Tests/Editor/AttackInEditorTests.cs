@@ -11,7 +11,7 @@ public sealed class AttackInEditorTests
     private const string Name = "attack.ipynb";
 
     [Fact]
-    public async Task Attack_ClickedAndThenFixed_KeepsItsFaultsAndFollowsTheReadersRoleAndStaysTicked()
+    public async Task Attack_ClickedAndThenFixed_KeepsItsFaultsAndFollowsTheReadersRole()
     {
         await using var server = new CodeServer();
         await server.InstallAsync();
@@ -25,30 +25,33 @@ public sealed class AttackInEditorTests
             await window.RunInsteadAsync(window.Line("void Charge"), code);
             await window.SavedAsync(Name, notebook => notebook.Cells[1].Source == code);
         });
-
-        await window.Page.ReloadAsync();
-        await window.Text.Locator("control-panel .earlier").GetByText("won and fixed").WaitForAsync();
     }
 
     [Fact]
-    public async Task Design_TallerThanTheWindow_BringsItsVerdictIntoViewAfterARun()
+    public async Task Round_FixedInADesignTallerThanTheWindow_ShowsItsVerdictAndStaysTicked()
     {
         await using var server = new CodeServer();
         await server.InstallAsync();
         await WriteNotebookAsync(Path.Combine(server.Workspace, Name), AttackedPayment.Attack);
         var window = await server.OpenAsync(Name);
         await window.TrustAsync(direction: -1, waitsForFolding: false);
+        var panel = window.Text.Locator("control-panel");
+        await AttackedPayment.LoseResponseAsync(panel);
+        await panel.Locator("[data-tone=win]").WaitForAsync();
         await window.Page.SetViewportSizeAsync(1280, 800);
         var fix = AttackedPayment.Design.Edit("ledger.Add(id);", "if (!ledger.Contains(id)) ledger.Add(id);");
 
-        await window.Line("void Charge").ClickAsync();
-        await window.Page.Keyboard.PressAsync("Control+a");
+        await window.LeaveOutputAsync(window.Line("void Charge"));
         await window.Page.Keyboard.InsertTextAsync(fix + string.Concat(Enumerable.Repeat("\n// design", 50)));
         await window.Page.Keyboard.PressAsync("Control+Home");
         await window.Page.Keyboard.PressAsync("Control+Enter");
 
-        await Assertions.Expect(window.Text.Locator("control-panel [data-tone=safe]"))
+        await Assertions.Expect(panel.Locator("[data-tone=safe]"))
             .ToBeInViewportAsync(new() { Ratio = 0.9f, Timeout = (float)Patience.Limit.TotalMilliseconds });
+        await window.SavedAsync(Name, notebook => notebook.Cells[1].Source.Contains(fix, StringComparison.Ordinal));
+        await window.Page.ReloadAsync();
+        await window.WaitForKernelAsync();
+        await window.ScrollToAsync(panel.Locator(".earlier").GetByText("won and fixed"));
     }
 
     [Fact]

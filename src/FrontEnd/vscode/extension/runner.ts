@@ -261,7 +261,8 @@ export class Runner {
         finish = this.#begin(node, number, target);
         this.#show(run);
       }
-      if (node.cell === target) await run.outputs.applied;
+      // The editor may scroll to the result of a request or a redraw next.
+      if (node.cell === target || target === undefined) await run.outputs.applied;
       return ok;
     } finally {
       this.#watched = undefined;
