@@ -53,7 +53,6 @@ internal sealed class AttackCosts(IPage page, BrowserCpu cpu)
             (cleo).LoadAddress("Primary")
             """),
         new("04-consistency-models", "go-ahead-attack", "label-design", "Replica B", "Addresses"),
-        new("08-failure-modes", "health-attack", "health-design", "\"OK\"", "app.Call<string>(\"Disk\", \"read\")"),
         new("12-messages", "tuesday", "payment", "4.Milliseconds", "3.Milliseconds"),
     ];
 

@@ -241,8 +241,6 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     }
 
     [Theory]
-    [InlineData("timeout-control", "Timeout", "20 ms", false)]
-    [InlineData("timeout-control", "Timeout", "200 ms", false)]
     [InlineData("storm-chart", "Load", "50 customers/s", false)]
     [InlineData("storm-chart", "Load", "55 customers/s", true)]
     [InlineData("storm-chart", "Load", "60 customers/s", false)]
@@ -424,26 +422,14 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
     [InlineData("(state, consecutiveFailures) = (State.HalfOpen, 0);")]
     public async Task Breaker_WithMoreThanOneTrial_StallsAgain(string instead)
     {
-        await chapter.RunAsync(chapter.Source("breaker").Edit("state = State.HalfOpen;", instead));
-        await chapter.RunCellsAsync("helper-chart", "breaker");
+        var setup = chapter.Source("setup");
+        var start = setup.IndexOf("class SimpleBreaker", StringComparison.Ordinal);
+        var breaker = setup[start..setup.IndexOf("async Task<bool> TryCall", StringComparison.Ordinal)];
+        await chapter.RunAsync(breaker.Edit("state = State.HalfOpen;", instead));
+        await chapter.RunCellsAsync("helper-chart");
+        await chapter.RunAsync(breaker);
 
         Assert.Equal("True", await chapter.RunAsync("""$"{withBreaker.Seconds[13..22].Max(second => second.Stuck) > 5}" """));
-    }
-
-    [Theory]
-    [InlineData("from Recommendations to Disk", "Cut", "holds")]
-    [InlineData("from Recommendations to Disk", "Delay", "broken")]
-    [InlineData("from Disk to Recommendations", "Crash Disk just before", "broken")]
-    [InlineData("from Web server to Recommendations", "Cut", "broken")]
-    [InlineData("Recommendations, after it gets “titles”", "Crash and restart", "broken")]
-    public async Task HealthCheck_ThatReadsTheDisk_NoticesOnlySomeFailures(string spot, string action, string status)
-    {
-        var design = chapter.Source("health-design");
-        var win = await (await chapter.AttackAsync(design, "health-attack")).ClickAsync(spot, action);
-
-        var deep = await chapter.AttackAsync(design.Edit("\"OK\"", "app.Call<string>(\"Disk\", \"read\")"), "health-attack");
-
-        Assert.Equal(["broken", status], [win.Status, (await deep.ReplayAsync(win)).Status]);
     }
 
     public sealed class Chapter() : ReaderSession("08-failure-modes.ipynb")
@@ -451,7 +437,7 @@ public sealed class FailureModesChapterTests(FailureModesChapterTests.Chapter ch
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "service", "recommend", "worker", "open-shop", "bulkhead", "breaker", "storm-run", "shedding",
+                "setup", "service", "recommend", "worker", "open-shop", "bulkhead", "storm-run", "shedding",
                 "cures", "fleet-run", "policy", "beats", "phi-run");
             await RunAsync(UnstagedFaults.Cell);
             await RunAsync(Helpers);

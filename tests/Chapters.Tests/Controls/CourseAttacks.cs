@@ -210,12 +210,6 @@ internal static class CourseAttacks
                 new("sticky-design", "primary.Send", "await primary.Call"),
             ],
         };
-        yield return new("08-failure-modes.ipynb", "health-attack")
-        {
-            HugeWait = new("health-design", "\"read\"", "\"read\", timeout: 5.Minutes"),
-            HalfFixes = [new("health-design", "() => \"OK\"", "() => app.Call<string>(\"Disk\", \"read\")")],
-            AnswersNobody = [new("health-design", "() => \"OK\"", $"() => app.{Forever}")],
-        };
         const string Pay = "    await ChargeCard(app, orderId: message.Body);\n";
         const string Ack = "    Ack(app, message);\n";
         yield return new("12-messages.ipynb", "tuesday")

@@ -91,9 +91,9 @@ public sealed class DiagramViewTests(WrittenBook book)
     public async Task Playback_OfAShopThatRecovers_OpensOnItsFullQueueAndPlaysFromTheStart()
     {
         var open = await book.OpenAsync("08-failure-modes.html");
-        var view = open.Cell("timeout-control").Locator("diagram-view");
+        var view = open.Cell("breaker-attack").Locator("diagram-view");
         var time = view.GetByRole(AriaRole.Slider, new() { Name = "Time" });
-        Assert.Matches(@"\d{3} abandoned", await time.GetAttributeAsync("aria-valuetext"));
+        Assert.Matches(@"Queue: \d{2} waiting", await time.GetAttributeAsync("aria-valuetext"));
 
         // Both clicks are in one task, so no later frame comes between them.
         await Button(view, "Play").EvaluateAsync("button => { button.click(); button.click(); }");
