@@ -78,7 +78,6 @@ public sealed class EngineLifetimeTests(LiveBook book) : IAsyncDisposable
     public async Task Phone_ReadingAndEditing_HasNoEngineUntilARun()
     {
         await VisitAsync($"{Chapter}.html", isPhone: true);
-        await ControlsCell.Locator(".hidden-input > summary").TapAsync();
         await ControlsCell.Locator(".edit").TapAsync();
         await Expect(ControlsCell.Locator(".cm-content")).ToBeFocusedAsync();
 
