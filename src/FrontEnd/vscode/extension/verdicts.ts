@@ -40,7 +40,7 @@ export async function showVerdictAfter(
   const game = gameAfter(cell);
   if (!game) return showVerdict(editor, cell);
   // Its panel is about to be replaced. The design's run mustn't wait for that, or Shift+Enter would too.
-  void redrawn().then(() => { if (!hasMovedOn()) showGame(editor, game); });
+  void redrawn().then(() => hasMovedOn() ? undefined : showGame(editor, game));
 }
 
 /** A round's design has no result of its own, and the next cell's panel judges it. */
@@ -49,10 +49,22 @@ function gameAfter(design: vscode.NotebookCell): vscode.NotebookCell | undefined
   return design.outputs.length === 0 && next?.outputs.some(isGamePanel) ? next : undefined;
 }
 
-function showGame(editor: vscode.NotebookEditor, game: vscode.NotebookCell): void {
+async function showGame(editor: vscode.NotebookEditor, game: vscode.NotebookCell): Promise<void> {
   const panel = game.outputs.find(isGamePanel);
   if (!panel) return showVerdict(editor, game);
+  if (!isInView(editor, game)) await center(editor, game);
   send(editor, game, { controlsOf: idOf(panel) });
+}
+
+// An output outside the window keeps its old position when the code above it grows, so it can't be measured before this.
+function center(editor: vscode.NotebookEditor, { index }: vscode.NotebookCell): Promise<void> {
+  return new Promise((resolve) => {
+    const listener = vscode.window.onDidChangeNotebookEditorVisibleRanges(() => {
+      listener.dispose();
+      resolve();
+    });
+    editor.revealRange(new vscode.NotebookRange(index, index + 1), vscode.NotebookEditorRevealType.InCenter);
+  });
 }
 
 export function showVerdict(editor: vscode.NotebookEditor, cell: vscode.NotebookCell): void {
