@@ -207,7 +207,7 @@ internal sealed class Canvas(double width)
 
     public void EndFilm() => _shapes.Append("</g>\n");
 
-    /// <summary>Draws shapes that a film shows from some beat on. If they go again, the still picture hides them.</summary>
+    /// <summary>Draws shapes that a film shows from some beat on. If they go again, the still hides them.</summary>
     public void Cue(int from, int? until, Motion? motion, Action draw)
     {
         _shapes.Append("<g data-from=\"").Append(Px(from)).Append('"');

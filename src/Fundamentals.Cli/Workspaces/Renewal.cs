@@ -18,7 +18,9 @@ internal static class Renewal
         + "To get the new version beside yours, close the notebook and run this in your workspace's folder:\n"
         + $"{initCommand} {Option} {name}";
 
-    /// <summary>Renames the learner's versions, with their answers, as kept-versions.ts does, and returns the new names.</summary>
+    /// <summary>
+    /// Renames the learner's versions, with their answers, as kept-versions.ts does, and returns the new names.
+    /// </summary>
     /// <param name="names">The files to renew, by their paths within the workspace.</param>
     /// <param name="changes">What the update would do otherwise.</param>
     /// <param name="root">The workspace's full path.</param>

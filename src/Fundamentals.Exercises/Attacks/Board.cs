@@ -54,7 +54,9 @@ internal sealed class Board(PickedRun run, Diagram picture, AttackOptions option
     {
         var labeled = PickMenu.StepsOf(node, drawn.Where(message => !_map.ArrowOf(message.Flight)!.IsFaint));
         var steps = labeled is [] ? PickMenu.StepsOf(node, drawn) : labeled;
-        var onMap = picture.MapLayout?.BoxOf(node) is { } box ? new MapSpot(new(box.Middle(), box.Middle()), null, box) : null;
+        var onMap = picture.MapLayout?.BoxOf(node) is { } box
+            ? new MapSpot(new(box.Middle(), box.Middle()), Handle: null, box)
+            : null;
         foreach (var (index, step) in steps.Index())
         {
             var at = step.TimeAt(node)!.Value;
@@ -93,7 +95,8 @@ internal sealed class Board(PickedRun run, Diagram picture, AttackOptions option
             ["box"] = new JsonArray((int)spot.Box.Left, (int)spot.Box.Top, (int)spot.Box.Width, (int)spot.Box.Height),
         };
 
-        private static JsonArray ToJson(Leg line) => new((int)line.From.X, (int)line.From.Y, (int)line.To.X, (int)line.To.Y);
+        private static JsonArray ToJson(Leg line) =>
+            new((int)line.From.X, (int)line.From.Y, (int)line.To.X, (int)line.To.Y);
 
         private static JsonObject? ToJson(Handle? handle) => handle is null
             ? null

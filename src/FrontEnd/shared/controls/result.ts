@@ -29,7 +29,7 @@ export function playWin(panel: Element): void {
   diagramsOf(panel)[0]?.play();
 }
 
-/** Notes what is chosen, enlarged, scrolled and unfolded, and returns a function that does the same to the next outputs. */
+/** Notes what is chosen, enlarged, scrolled and unfolded, and returns a function that restores that. */
 export function rememberView(panel: Element): () => void {
   const open = [...panel.querySelectorAll("details")].map((details) => details.open);
   const scrolls = picturesOf(panel).map((picture) => picture.querySelector(".enlarged, .full-size > .frame")

@@ -40,7 +40,9 @@ export class Screen {
   readonly #root: SVGElement;
 
   constructor({ shapes, darkRules }: Film, layer: SVGElement) {
-    for (const [, light, property, dark] of darkRules.matchAll(DARK_RULE)) this.#darkColors.set(`${property}${light}`, dark!);
+    for (const [, light, property, dark] of darkRules.matchAll(DARK_RULE)) {
+      this.#darkColors.set(`${property}${light}`, dark!);
+    }
     this.#root = this.#copy(shapes);
     this.#root.classList.add("film");
     layer.append(this.#root);
@@ -53,7 +55,9 @@ export class Screen {
     for (const { group, from, until, motion } of this.#cues) {
       const hasBegun = motion ? position > from : position >= from;
       group.style.display = hasBegun && position < until ? "" : "none";
-      if (hasBegun && motion) group.setAttribute("transform", motion.at(Math.min(1, (position - from) / (motion.until - from))));
+      if (!hasBegun || !motion) continue;
+      const share = Math.min(1, (position - from) / (motion.until - from));
+      group.setAttribute("transform", motion.at(share));
     }
   }
 

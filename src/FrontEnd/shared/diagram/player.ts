@@ -3,7 +3,8 @@ import { button, element } from "../../dom";
 import { type Playable, prefersStillness, WIN_MS } from "./pace";
 
 /** How far and how often it moves. Under reduced motion, it shows a few frames for long enough to read each caption. */
-const pace = (): { frames: number; ms: number } => prefersStillness() ? { frames: 5, ms: 2500 } : { frames: 1, ms: 250 };
+const pace = (): { frames: number; ms: number } =>
+  prefersStillness() ? { frames: 5, ms: 2500 } : { frames: 1, ms: 250 };
 
 export class Player implements Playable {
   /** Hidden from screen readers, which get the same text as the slider's value. */

@@ -8,7 +8,7 @@ const TRAVEL_MS = 450;
 export class Projector implements Playable {
   readonly caption = element("p", { className: "beat", role: "status" });
   readonly buttons: HTMLElement[];
-  readonly #play = button("Play", () => (this.#isPlaying ? this.#moveTo(Math.ceil(this.#position)) : this.#start(STEP_MS)));
+  readonly #play = button("Play", () => (this.#isPlaying ? this.#pause() : this.#start(STEP_MS)));
   readonly #last: number;
   /** A beat, or a fraction between two. */
   #position: number;
@@ -47,6 +47,10 @@ export class Projector implements Playable {
     if (this.#position === this.#last) this.#position = 0;
     this.#setPlaying(true);
     this.#animate(this.#last, (this.#last - this.#position) * beatMs);
+  }
+
+  #pause(): void {
+    this.#moveTo(Math.ceil(this.#position));
   }
 
   #jumpTo(beat: number): void {

@@ -118,5 +118,6 @@ function paragraph({ kind, text, number, isHarm }: Passage): HTMLElement {
 }
 
 function stackedText(passages: Passage[]): HTMLElement {
-  return element("div", { className: "stacked", ariaHidden: "true" }, ...passages.filter(({ text }) => text).map(paragraph));
+  const paragraphs = passages.filter(({ text }) => text).map(paragraph);
+  return element("div", { className: "stacked", ariaHidden: "true" }, ...paragraphs);
 }

@@ -91,12 +91,13 @@ public static class Lifelines
         }
 
         if (options.Places.FirstOrDefault(place => !double.IsFinite(place.Column + place.Row)) is { } nowhere)
-            throw new ArgumentException($"The place of '{nowhere.Name}' needs a finite column and row.", nameof(options));
+            throw new ArgumentException($"The place of '{nowhere.Name}' isn't a finite number.", nameof(options));
 
         var narration = Narration.Of(trace, title, options.Stories);
         var whole = new Narrator(trace, options, narration).Tell();
         var (scene, axis) = options.ShowsWholeRun ? Summarize(whole) : Shorten(whole);
-        var (told, verdict) = (Callouts.Of(scene), Callouts.Verdict(scene));
+        var told = Callouts.Of(scene);
+        var verdict = Callouts.Verdict(scene);
         var timeline = new Drawing(scene, Spacing.Choose(scene, told, axis)).Draw(narration.Title, verdict);
         var mapVerdict = options.MapKey is { } key ? new Explanation(key, IsHarm: false) : verdict;
         var map = MapDrawing.Draw(scene, told, narration.Title, mapVerdict);

@@ -24,7 +24,8 @@ internal sealed record ActorState
 
     public static ActorState Of(Film film, string actor, int beat)
     {
-        var (scene, at) = (film.Scene, film.Beats[beat].At);
+        var scene = film.Scene;
+        var at = film.Beats[beat].At;
         var value = scene.Holdings.At(actor, at) is { } held && held.To > at ? held : null;
         var isStale = value is not null && value.Stale.Exists(period => period.From <= at && at < period.To);
         var faults = scene.Faults.Where(span => span.Begin <= at && Strikes(span.Fault, actor)).ToList();

@@ -3,7 +3,7 @@ using System.Xml.Linq;
 
 namespace Fundamentals.Charts.Diagrams;
 
-/// <summary>Turns a map's cues into style rules, which play it where no script can run. See <see cref="Canvas.Cue"/>.</summary>
+/// <summary>Turns each <see cref="Canvas.Cue"/> of a map into style rules, which play it without a script.</summary>
 internal sealed class Loop(int lastBeat)
 {
     private const double BeatSeconds = 0.9;
@@ -20,13 +20,15 @@ internal sealed class Loop(int lastBeat)
         if (cues is [])
         {
             throw new InvalidOperationException(
-                "Only a diagram that opens on its map can play. Set LifelineOptions.OpensOnMap, and draw a run that fits a map.");
+                "Only a diagram that opens on its map can play. "
+                + "Set LifelineOptions.OpensOnMap, and draw a run that fits a map.");
         }
 
         var loop = new Loop(cues.Max(cue => (int)cue.Attribute("data-from")!));
         var rules = string.Join('\n', cues.Select(loop.Animate));
         svg.Elements().Where(part => part.Name.LocalName == "metadata").Remove();
-        svg.Add(new XElement(svg.Name.Namespace + "style", $"@media (prefers-reduced-motion: no-preference) {{\n{rules}\n}}"));
+        var style = $"@media (prefers-reduced-motion: no-preference) {{\n{rules}\n}}";
+        svg.Add(new XElement(svg.Name.Namespace + "style", style));
         return svg.ToString(SaveOptions.DisableFormatting).ReplaceLineEndings("\n");
     }
 
@@ -40,8 +42,9 @@ internal sealed class Loop(int lastBeat)
         var ending = (int?)cue.Attribute("data-until") is { } until
             ? $"{Percent(until)}, to {{ visibility: hidden }}"
             : "to { visibility: visible }";
+        var beginning = $"from {{ visibility: hidden }} {Percent(from)} {{ visibility: visible }}";
         return $".{name} {{ display: inline; animation: show-{name} {timing} step-end, move-{name} {timing} linear }}\n"
-            + $"@keyframes show-{name} {{ from {{ visibility: hidden }} {Percent(from)} {{ visibility: visible }} {ending} }}"
+            + $"@keyframes show-{name} {{ {beginning} {ending} }}"
             + Move(cue, name, from);
     }
 

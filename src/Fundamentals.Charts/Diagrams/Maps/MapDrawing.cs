@@ -5,11 +5,12 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>Draws a run as boxes and arrows. What its earlier beats show is in the image too, hidden.</summary>
 internal sealed class MapDrawing
 {
-    /// <summary>Below a title and a verdict. A map starts here even without one, so that its boxes hold still.</summary>
+    /// <summary>Below a title and a verdict. A map without one starts here too, so that it holds still.</summary>
     private const double UsualTop = 62;
 
     private const double HomeMargin = 5;
     private const double ZoneMargin = 9;
+    private const double ZoneRadius = 18;
 
     private readonly Canvas _canvas;
     private readonly MapLayout _layout;
@@ -37,7 +38,8 @@ internal sealed class MapDrawing
         var clock = new Spot(Canvas.Margin, _layout.Area.Bottom + 10);
         _canvas.BeginFilm(_layout.Area with { Height = clock.Y + 10 - _layout.Area.Top });
         DrawHomes();
-        DrawPartitions();
+        foreach (var span in _film.Scene.Faults)
+            DrawPartition(span);
         _layout.Arrows.ForEach(DrawLine);
         _layout.Actors.ForEach(DrawActor);
         _layout.Arrows.ForEach(DrawLabel);
@@ -64,23 +66,23 @@ internal sealed class MapDrawing
         {
             var residents = city.Append(city.Key).Intersect(_film.Scene.Lines).ToList();
             if (residents.Count > 1 && _layout.ZoneOf(residents, HomeMargin) is { } zone)
-                _canvas.Rectangle(zone, Ink.Card, radius: 18);
+                _canvas.Rectangle(zone, Ink.Card, radius: ZoneRadius);
         }
     }
 
-    private void DrawPartitions()
+    // A partition that some nodes bridge has no sides to enclose, so only its boxes name it.
+    private void DrawPartition(FaultSpan span)
     {
-        var homes = _film.Scene.Trace.Whole.Homes;
-        foreach (var span in _film.Scene.Faults.Where(span => span.Fault.Kind is FaultKind.Partition or FaultKind.Isolate))
-        {
-            var beats = Enumerable.Range(0, Last + 1).Where(beat => _film.IsActive(span, beat)).ToList();
-            var victims = ActorState.VictimsOf(span.Fault);
-            var side = victims.Concat(homes.Keys.Where(user => victims.Contains(homes[user])));
-            var isComplete = !Barriers.IsPartial(span.Fault, _film.Scene.Trace.Nodes);
-            if (beats is [] || !isComplete || _layout.ZoneOf([.. side], ZoneMargin) is not { } zone)
-                continue;
-            Cue(beats[0], beats[^1] + 1, () => _canvas.Rectangle(zone, Hue.Fault.Fill, Hue.Fault.Line, 16, isDashed: true));
-        }
+        var trace = _film.Scene.Trace.Whole;
+        var hasTwoSides = span.Fault.Kind is FaultKind.Partition or FaultKind.Isolate
+            && !Barriers.IsPartial(span.Fault, trace.Nodes);
+        var beats = Enumerable.Range(0, Last + 1).Where(beat => _film.IsActive(span, beat)).ToList();
+        var victims = ActorState.VictimsOf(span.Fault);
+        var side = victims.Concat(trace.Homes.Keys.Where(user => victims.Contains(trace.Homes[user])));
+        if (!hasTwoSides || beats is [] || _layout.ZoneOf([.. side], ZoneMargin) is not { } zone)
+            return;
+        var (line, fill, _) = Hue.Fault;
+        Cue(beats[0], beats[^1] + 1, () => _canvas.Rectangle(zone, fill, line, ZoneRadius, isDashed: true));
     }
 
     private void DrawActor(ActorBox actor)
@@ -101,9 +103,9 @@ internal sealed class MapDrawing
     // A label rides on its arrow's head until it has reached its place.
     private void DrawLabel(MapArrow arrow)
     {
-        var (trip, path) = (arrow.Trip, arrow.Path);
+        var path = arrow.Path;
         var place = path.From.Toward(path.To, arrow.LabelShare);
-        var arrival = double.Lerp(trip.Leaves, trip.Lands ?? Last, arrow.LabelShare);
+        var arrival = double.Lerp(arrow.Trip.Leaves, arrow.Trip.Lands ?? Last, arrow.LabelShare);
         var ride = new Motion(MotionKind.Slide, new(path.From.X - place.X, path.From.Y - place.Y), arrival);
         DrawTrip(arrow, ride, isFinal => arrow.DrawLabel(_canvas, isFinal));
     }
@@ -132,8 +134,9 @@ internal sealed class MapDrawing
         }
 
         var key = string.Join(' ', ListOmissions());
+        var keyLeft = _canvas.Width - Canvas.Margin - Font.Small.WidthOf(key);
         if (key is not "")
-            _canvas.Text(left with { X = _canvas.Width - Canvas.Margin - Font.Small.WidthOf(key) }, key, Font.Small, Ink.Quiet);
+            _canvas.Text(left with { X = keyLeft }, key, Font.Small, Ink.Quiet);
     }
 
     private IEnumerable<string> ListOmissions()

@@ -70,7 +70,9 @@ internal sealed class MapLayout
             return null;
         var left = inside.Min(actor => actor.Box.Left);
         var top = inside.Min(actor => actor.Box.Top);
-        var zone = new Box(left, top, inside.Max(actor => actor.Box.Right) - left, inside.Max(actor => actor.Box.Bottom) - top);
+        var right = inside.Max(actor => actor.Box.Right);
+        var bottom = inside.Max(actor => actor.Box.Bottom);
+        var zone = new Box(left, top, right - left, bottom - top);
         return Actors.Except(inside).Any(other => other.Box.Meets(zone)) ? null : zone.Grow(margin);
     }
 
@@ -92,7 +94,8 @@ internal sealed class MapLayout
 
     private static double ShareOf(double value, IEnumerable<double> all)
     {
-        var (least, most) = (all.Min(), all.Max());
+        var least = all.Min();
+        var most = all.Max();
         return most > least ? (value - least) / (most - least) : 0.5;
     }
 

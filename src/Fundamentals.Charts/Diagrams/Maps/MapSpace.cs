@@ -26,22 +26,28 @@ internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> 
     /// <summary>Puts a label where it covers the fewest other arrows, or returns false if there is no room.</summary>
     public bool TryPlace(MapArrow arrow)
     {
-        var (fewest, best) = (int.MaxValue, default(Box));
+        var fewest = int.MaxValue;
+        var best = default(Box);
+        var (_, _, width, height) = arrow.Label;
         for (var i = 0; i < Shares.Length * Anchors.Length && fewest > 0; i++)
         {
-            var (share, anchor) = (Shares[i % Shares.Length], Anchors[i / Shares.Length]);
+            var share = Shares[i % Shares.Length];
+            var anchor = Anchors[i / Shares.Length];
             var at = arrow.Path.From.Toward(arrow.Path.To, share);
-            var (width, height) = (arrow.Label.Width, arrow.Label.Height);
             var label = new Box(at.X - (anchor * width), at.Y - (height / 2), width, height);
             var handle = new Spot(anchor <= 0.5 ? label.Left : label.Right, at.Y);
-            var footprint = label with { Left = Math.Min(label.Left, handle.X - HandleRadius), Width = width + HandleRadius };
+            var left = Math.Min(label.Left, handle.X - HandleRadius);
+            var footprint = label with { Left = left, Width = width + HandleRadius };
             if (!IsFree(footprint))
                 continue;
             var covered = CountArrowsUnder(footprint, except: arrow);
             if (covered >= fewest)
                 continue;
-            (fewest, best) = (covered, footprint);
-            (arrow.Label, arrow.LabelShare, arrow.Handle) = (label, share, handle);
+            fewest = covered;
+            best = footprint;
+            arrow.Label = label;
+            arrow.LabelShare = share;
+            arrow.Handle = handle;
         }
 
         _taken.Add(best);
@@ -78,7 +84,11 @@ internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> 
     }
 
     private static Caption CaptionOf(Line line, int number, List<string> lines) =>
-        new(line, lines, Font.Body, line.Callout.IsHarm ? Hue.Fault.Line : Ink.Text) { Number = number, Ground = Ink.Card };
+        new(line, lines, Font.Body, line.Callout.IsHarm ? Hue.Fault.Line : Ink.Text)
+        {
+            Number = number,
+            Ground = Ink.Card,
+        };
 
     private static Spot NearestIn(Box box, Spot to) =>
         new(Math.Clamp(to.X, box.Left, box.Right), Math.Clamp(to.Y, box.Top, box.Bottom));

@@ -1,6 +1,6 @@
 namespace Fundamentals.Charts.Diagrams;
 
-/// <summary>Seats a map's actors on a grid of three by three, so that its links are short and pass through no box.</summary>
+/// <summary>Seats a map's actors on a small grid, so that its links are short and pass through no box.</summary>
 internal sealed class Seating
 {
     private const int Side = 3;
@@ -38,7 +38,8 @@ internal sealed class Seating
     private static int Row(int seat) => seat % Side;
 
     private static int Turn(int from, int via, int to) => Math.Sign(
-        ((Column(via) - Column(from)) * (Row(to) - Row(from))) - ((Row(via) - Row(from)) * (Column(to) - Column(from))));
+        ((Column(via) - Column(from)) * (Row(to) - Row(from)))
+        - ((Row(via) - Row(from)) * (Column(to) - Column(from))));
 
     private static int CostOf(int from, int to) =>
         LinkCosts[Math.Abs(Column(from) - Column(to))][Math.Abs(Row(from) - Row(to))];
@@ -57,7 +58,8 @@ internal sealed class Seating
 
     private int[] Improve(int[] seats)
     {
-        var (lowest, before) = (CostOf(seats), int.MaxValue);
+        var lowest = CostOf(seats);
+        var before = int.MaxValue;
         while (lowest < before)
         {
             before = lowest;
@@ -89,7 +91,8 @@ internal sealed class Seating
             cost += 2 * CostOf(seats[user], seats[home]);
         for (var i = 0; i < _links.Length; i++)
         {
-            var (from, to) = (seats[_links[i].One], seats[_links[i].Other]);
+            var from = seats[_links[i].One];
+            var to = seats[_links[i].Other];
             cost += CostOf(from, to) + (IsBlocked(seats, from, to) ? Blocked : 0);
             for (var j = 0; j < i; j++)
                 cost += Cross(from, to, seats[_links[j].One], seats[_links[j].Other]) ? Crossing : 0;

@@ -31,7 +31,7 @@ internal sealed class Waits
     /// <summary>Says whether a response arrived after its caller had gone on with those of other calls.</summary>
     public bool IsUnneeded(Hop hop) => hop.Flight.End is { } end && _unneeded.Contains(end.Id);
 
-    /// <summary>Says what a caller has of its latest calls at some time, or returns null if that tells nothing.</summary>
+    /// <summary>Says what a caller has of its latest calls at some time, or null if that tells nothing.</summary>
     public string? Describe(string caller, TimeSpan at, bool isUser)
     {
         if (_waits.FindLast(wait => wait.Caller == caller && wait.First.At <= at) is not { } latest)

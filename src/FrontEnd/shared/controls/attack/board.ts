@@ -24,7 +24,9 @@ export interface Spot extends Place {
 }
 
 /** Lists the spots that a map shows, with their places there. */
-export const placeOnMap = (spots: Spot[]): Spot[] => spots.flatMap((spot) => spot.onMap ? [{ ...spot, ...spot.onMap }] : []);
+export function placeOnMap(spots: Spot[]): Spot[] {
+  return spots.flatMap((spot) => spot.onMap ? [{ ...spot, ...spot.onMap }] : []);
+}
 
 /** The circle or square that invites a click. */
 export interface Handle extends Point {

@@ -53,7 +53,9 @@ export class Handles {
   }
 
   light(spots: Spot[]): void {
-    for (const [spot, mark] of this.#marks) mark.classList.toggle("lit", spots.some(({ offers }) => offers === spot.offers));
+    // A map's spots are copies, which share their offers with the originals.
+    const lit = spots.map(({ offers }) => offers);
+    for (const [spot, mark] of this.#marks) mark.classList.toggle("lit", lit.includes(spot.offers));
   }
 
   #mark(spot: Spot): SVGElement {

@@ -125,7 +125,8 @@ export class AttackRow {
     const canClick = this.moves.isCurrent && !this.root.closest("fieldset:disabled");
     if (!view?.drawing || this.#handles.some(({ drawing }) => drawing === view.drawing) || !canClick) return;
     const onClick = (spots: Spot[], { clientX: x, clientY: y }: MouseEvent): void => this.#offer(spots, { x, y });
-    const added = new Handles(view, this.#board?.spots ?? [], this.#picks.length === 0, onClick, () => this.#menu.isOpen);
+    const isInviting = this.#picks.length === 0;
+    const added = new Handles(view, this.#board?.spots ?? [], isInviting, onClick, () => this.#menu.isOpen);
     this.#handles = [...this.#handles.slice(-1), added];
   }
 
