@@ -36,6 +36,8 @@ internal static class AttackedQuorum
         await Button(panel, "Back").PressAsync("Home");
         await Expect(film.Locator("text:text-is('old'):visible")).ToHaveCountAsync(3);
         await Button(panel, "Step").ClickAsync();
+        await Expect(panel.Locator(".beat")).ToContainTextAsync("is lost");
+        await Button(panel, "Step").ClickAsync();
         await Expect(film.Locator("text:text-is('old'):visible")).ToHaveCountAsync(1);
         await Expect(panel.Locator(".beat")).ToContainTextAsync("Oslo receives");
 
