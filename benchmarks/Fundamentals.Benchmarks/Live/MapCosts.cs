@@ -27,7 +27,7 @@ internal sealed class MapCosts(IPage page, ILocator panel)
     private static readonly (string Chapter, string Cell)[] Rounds =
     [
         ("00-start-here", "cart-attack"),
-        ("02-cap", "scalpers"),
+        ("02-cap", "standby-attack"),
         ("03-pacelc", "race-attack"),
         ("03-pacelc", "card-attack"),
         ("04-consistency-models", "routing-attack"),

@@ -44,7 +44,7 @@ internal sealed class Board(PickedRun run, Diagram picture, AttackOptions option
         return new(arrow.IsFaint ? OnFaintArrow : OnArrow, text, message.SentAt, arrow.Path, [.. _menu.On(message)])
         {
             OnMap = picture.MapLayout?.ArrowOf(message.Flight.Sent.Id) is { } onMap
-                ? new(onMap.Path, new(onMap.Handle, MapSpace.HandleRadius), onMap.Label)
+                ? new(onMap.Path, onMap.IsFaded ? null : new(onMap.Handle, MapSpace.HandleRadius), onMap.Label)
                 : null,
         };
     }

@@ -13,7 +13,6 @@ internal sealed class MapArrow
     private const double LineHeight = 14;
     private const double MaxLineWidth = 140;
 
-    private readonly bool _isFaded;
     private readonly Hue _hue;
     private readonly List<string> _lines;
 
@@ -23,7 +22,7 @@ internal sealed class MapArrow
     public MapArrow(Film film, Trip trip, Leg path)
     {
         Trip = trip;
-        _isFaded = trip.Lands is not null && !IsStruck && (Hop.IsLate || film.Waits.IsUnneeded(Hop));
+        IsFaded = trip.Lands is not null && !IsStruck && (Hop.IsLate || film.Waits.IsUnneeded(Hop));
         _hue = HueOf(Hop, film.Scene);
         var lineCount = Font.Value.WidthOf(Hop.Label) > MaxLineWidth ? 2 : 1;
         _lines = Caption.Split(Hop.Label, lineCount).ConvertAll(line => Font.Value.Fit(line, MaxLineWidth));
@@ -35,6 +34,9 @@ internal sealed class MapArrow
     public Trip Trip { get; }
 
     public Leg Path { get; }
+
+    /// <summary>Gets a value indicating whether it's a response that its caller no longer waited for.</summary>
+    public bool IsFaded { get; }
 
     public Box Label { get; set; }
 
@@ -73,7 +75,7 @@ internal sealed class MapArrow
 
     public void DrawLabel(Canvas canvas, bool isFinal)
     {
-        var isFaded = isFinal && _isFaded;
+        var isFaded = isFinal && IsFaded;
         var fate = isFinal ? _fate : null;
         var box = MeasureLabel(Label.Middle(), fate);
         canvas.Rectangle(box, isFaded ? Ink.Paper : _hue.Fill, InkOf(isFinal), radius: LabelHeight / 2);
@@ -108,7 +110,7 @@ internal sealed class MapArrow
     {
         if (isFinal && IsStruck)
             return Hue.Fault.Line;
-        if (isFinal && _isFaded)
+        if (isFinal && IsFaded)
             return Ink.Faint;
         return _hue == Hue.Neutral ? Ink.Quiet : _hue.Line;
     }

@@ -49,7 +49,7 @@ internal sealed class Waits
         var areAcknowledgments = latest.Responses is [_, ..]
             && latest.Responses.TrueForAll(response => response.Message!.Body is Acknowledgment);
         var share = $"{count} of {latest.Calls} {(areAcknowledgments ? "OKs" : "responses")}";
-        return isOver ? $"{share} in {Words.Time(latest.EndedAt!.Value - latest.First.At)}" : $"has {share}";
+        return isOver ? $"after {share}" : $"has {share}";
     }
 
     private void Follow(TraceEvent happened, Message message)

@@ -84,7 +84,7 @@ public sealed class MapTests
         var footers = Enumerable.Range(0, ShownMap.BeatsOf(diagram).Count)
             .Select(beat => new ShownMap(diagram, beat)["Ann"].Texts[^1]);
 
-        Assert.Equal(["has 0 of 3 OKs", "has 1 of 3 OKs", "2 of 3 OKs in 40 ms"], footers.Distinct());
+        Assert.Equal(["has 0 of 3 OKs", "has 1 of 3 OKs", "after 2 of 3 OKs"], footers.Distinct());
         Assert.Single(new ShownMap(diagram).Texts, "after the decision");
     }
 
