@@ -11,16 +11,14 @@ public sealed class ExcerptTests
         // ContendedRowTests runs this listing on PostgreSQL, because the shop has no seats.
         ("02-cap.ipynb", "race-why"),
 
-<<<<<<< HEAD
         // SynchronousStandbyTests runs this one, for the same reason.
         ("02-cap.ipynb", "sync-standby"),
 
         // EfCoreSessionTokenTests runs this listing, because the shop also has to run on SQLite.
         ("04-consistency-models.ipynb", "token-listing"),
-=======
+
         // OverloadListingTests runs this listing, because the shop has no rate limiter.
         ("08-failure-modes.ipynb", "server-defaults"),
->>>>>>> 054aea37 (Rebuild chapter 08 in three rounds)
 
         // ResilientClientTests runs this listing, because the shop has no retry budget.
         ("13-staying-up.ipynb", "complete-client"),
