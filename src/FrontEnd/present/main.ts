@@ -21,7 +21,7 @@ function start(): void {
   const frame = new Frame(deck, article, memory);
   deck.onChange = () => frame.render();
   keepFocusOffButtons(article);
-  article.addEventListener("controlresult", () => stage.fit());
+  for (const change of ["controlresult", "viewchange"]) article.addEventListener(change, () => stage.fit());
   article.addEventListener("cellresult", ({ target, detail }) => deck.showResult(target as Element, detail.isRequested));
   article.addEventListener("click", (event) => {
     const target = event.target as Element;
