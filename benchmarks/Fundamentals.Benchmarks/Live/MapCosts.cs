@@ -108,7 +108,7 @@ internal sealed class MapCosts(IPage page, ILocator panel)
         }
         else
         {
-            await panel.Locator("input:enabled").Last.PressAsync("ArrowLeft");
+            await panel.Locator(":is(input:checked, [type=range]):enabled").Last.PressAsync("ArrowLeft");
         }
 
         await panel.Locator("button:text('Reset'):not([aria-disabled=true])").WaitForAsync();
