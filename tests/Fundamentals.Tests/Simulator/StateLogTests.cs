@@ -67,6 +67,13 @@ public sealed class StateLogTests
     {
         public IReadOnlyDictionary<string, string> Contents => replica.Contents;
 
+        public NodeState DescribeState()
+        {
+            var own = replica.DescribeState();
+            var contents = NodeState.Replica(StoreSnapshot.Describe(Contents));
+            return contents with { Store = this, Role = own.Role, Variable = own.Variable };
+        }
+
         public bool Owns(string key) => replica.Owns(key);
 
         public void Start(INode node) => replica.Start(node);

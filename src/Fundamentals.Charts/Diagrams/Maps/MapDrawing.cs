@@ -10,7 +10,8 @@ internal sealed class MapDrawing
 
     private const double HomeMargin = 5;
     private const double ZoneMargin = 9;
-    private const double ZoneRadius = 18;
+    private const double HomeRadius = 18;
+    private const double ZoneRadius = 16;
 
     private readonly Canvas _canvas;
     private readonly MapLayout _layout;
@@ -66,7 +67,7 @@ internal sealed class MapDrawing
         {
             var residents = city.Append(city.Key).Intersect(_film.Scene.Lines).ToList();
             if (residents.Count > 1 && _layout.ZoneOf(residents, HomeMargin) is { } zone)
-                _canvas.Rectangle(zone, Ink.Card, radius: ZoneRadius);
+                _canvas.Rectangle(zone, Ink.Card, radius: HomeRadius);
         }
     }
 

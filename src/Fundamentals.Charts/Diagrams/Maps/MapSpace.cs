@@ -19,40 +19,15 @@ internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> 
     // An arrow passes through its label's middle, or else near one end, so that the label leans off its neighbor.
     private static readonly double[] Anchors = [0.5, 0, 1, 0.25, 0.75];
 
+    // How much of a label is above its arrow. Only one that has no room in the middle moves up or down.
+    private static readonly double[] Lifts = [0.5, 0.95, 0.05];
+
     private static readonly double[] SentenceDistances = [8, 26, 50];
 
     private readonly List<Box> _taken = [.. boxes, .. arrows.Select(arrow => arrow.Tip)];
 
     /// <summary>Puts a label where it covers the fewest other arrows, or returns false if there is no room.</summary>
-    public bool TryPlace(MapArrow arrow)
-    {
-        var fewest = int.MaxValue;
-        var best = default(Box);
-        var (_, _, width, height) = arrow.Label;
-        for (var i = 0; i < Shares.Length * Anchors.Length && fewest > 0; i++)
-        {
-            var share = Shares[i % Shares.Length];
-            var anchor = Anchors[i / Shares.Length];
-            var at = arrow.Path.From.Toward(arrow.Path.To, share);
-            var label = new Box(at.X - (anchor * width), at.Y - (height / 2), width, height);
-            var handle = new Spot(anchor <= 0.5 ? label.Left : label.Right, at.Y);
-            var left = Math.Min(label.Left, handle.X - HandleRadius);
-            var footprint = label with { Left = left, Width = width + HandleRadius };
-            if (!IsFree(footprint))
-                continue;
-            var covered = CountArrowsUnder(footprint, except: arrow);
-            if (covered >= fewest)
-                continue;
-            fewest = covered;
-            best = footprint;
-            arrow.Label = label;
-            arrow.LabelShare = share;
-            arrow.Handle = handle;
-        }
-
-        _taken.Add(best);
-        return fewest < int.MaxValue;
-    }
+    public bool TryPlace(MapArrow arrow) => Array.Exists(Lifts, lift => TryPlace(arrow, lift));
 
     /// <summary>Puts a sentence beside its subject, or returns null if there is no room near it.</summary>
     public Caption? PlaceSentence(Line line, int number, Box subject)
@@ -107,6 +82,38 @@ internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> 
 
         yield return new(subject.Right + distance, middle.Y - (height / 2), width, height);
         yield return new(subject.Left - distance - width, middle.Y - (height / 2), width, height);
+    }
+
+    private bool TryPlace(MapArrow arrow, double lift)
+    {
+        var fewest = int.MaxValue;
+        var best = default(Box);
+        var (_, _, width, height) = arrow.Label;
+        for (var i = 0; i < Shares.Length * Anchors.Length && fewest > 0; i++)
+        {
+            var share = Shares[i % Shares.Length];
+            var anchor = Anchors[i / Shares.Length];
+            var at = arrow.Path.From.Toward(arrow.Path.To, share);
+            var label = new Box(at.X - (anchor * width), at.Y - (lift * height), width, height);
+            var handle = new Spot(anchor <= 0.5 ? label.Left : label.Right, label.Middle().Y);
+            var left = Math.Min(label.Left, handle.X - HandleRadius);
+            var footprint = label with { Left = left, Width = width + HandleRadius };
+            if (!IsFree(footprint))
+                continue;
+            var covered = CountArrowsUnder(footprint, except: arrow);
+            if (covered >= fewest)
+                continue;
+            fewest = covered;
+            best = footprint;
+            arrow.Label = label;
+            arrow.LabelShare = share;
+            arrow.Handle = handle;
+        }
+
+        if (fewest == int.MaxValue)
+            return false;
+        _taken.Add(best);
+        return true;
     }
 
     private Caption? PlaceBeside(Caption caption, Box subject, double distance, bool mayCoverArrows)
