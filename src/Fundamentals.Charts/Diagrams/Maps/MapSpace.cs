@@ -55,7 +55,8 @@ internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> 
         var caption = CaptionOf(line, number, []) with { Ground = null };
         var distance = HandleRadius + Gap;
         return PlaceBeside(caption, subject, distance, mayCoverArrows: false)
-            ?? PlaceBeside(caption, subject, distance, mayCoverArrows: true);
+            ?? PlaceBeside(caption, subject, distance, mayCoverArrows: true)
+            ?? PlaceBeside(caption, subject, SentenceDistances[1], mayCoverArrows: true);
     }
 
     private static Caption CaptionOf(Line line, int number, List<string> lines) =>
