@@ -13,7 +13,8 @@ internal sealed class Cascade
 
     public Cascade(ConsistentHashRing ring, IEnumerable<string> keys, int capacity, IReadOnlyList<string> crashed)
     {
-        (Points, Crashed) = (ring.Points, crashed);
+        Points = ring.Points;
+        Crashed = crashed;
         Nodes = [.. Points.Select(point => point.Node).Distinct()];
         var counts = CountByPoint(ring, keys);
         double total = counts.Sum();

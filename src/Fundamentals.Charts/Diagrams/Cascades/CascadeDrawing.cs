@@ -53,7 +53,8 @@ internal sealed class CascadeDrawing(Cascade cascade, NodeColors colors)
         _canvas.Path(CapacityMarks(), Ink.Text, 2);
         if (CrashCount > 0 && cascade.Points.Count <= MaxPlayedPoints)
             Animate();
-        var (ringBottom, rowsBottom) = (Center.Y + Radius + 40, BarOf(cascade.Nodes[^1], 0).Bottom);
+        var ringBottom = Center.Y + Radius + 40;
+        var rowsBottom = BarOf(cascade.Nodes[^1], 0).Bottom;
         var bottom = Math.Max(ringBottom, rowsBottom);
         _canvas.Panel(new(4, _top + 8, RowsLeft - 8, ringBottom - _top));
         _canvas.Panel(new(RowsLeft, _top + 8, _canvas.Width - RowsLeft - 4, rowsBottom - _top));
@@ -111,7 +112,8 @@ internal sealed class CascadeDrawing(Cascade cascade, NodeColors colors)
 
     private void DrawRow(string node)
     {
-        var (fate, isDown) = (FateBoxOf(node), cascade.Crashed.Contains(node));
+        var fate = FateBoxOf(node);
+        var isDown = cascade.Crashed.Contains(node);
         if (isDown)
             _canvas.Badge(MarkOf(node), cascade.Outlived(node) + 1, Hue.Fault.Line);
         else
