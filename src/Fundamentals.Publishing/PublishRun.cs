@@ -78,7 +78,7 @@ internal sealed class PublishRun(string folder, Artist artist, IRunReport report
     {
         var isSame = after.ToJson() == before.ToJson();
         if (!isSame)
-            after.Save(after.Path);
+            Scaffolding.WithImports(after).Save(after.Path);
         var pictures = $"{published.Drawn} of {published.Pictures} pictures drawn, {new FileInfo(after.Path).Length / 1000.0:N0} kB";
         return isSame ? $"unchanged, {pictures}" : pictures;
     }

@@ -24,6 +24,7 @@ ${STRIP} input[type=range] { flex: 1; width: 7em; height: 1.55em; }
 ${STRIP} .readout { order: 1; width: var(--longest); }
 ${STRIP} .options { column-gap: 0.8em; }
 ${STRIP} .options label { min-height: 1.55em; }
+${STRIP} .order { flex-wrap: wrap; row-gap: 0; }
 ${STRIP} .footer { flex: 1 1 auto; margin: 0; }
 ${STRIP} .footer:has(.goal:empty) { flex-grow: 0; }
 ${STRIP} :is(.goal, .verdict, .feedback):empty { display: none; }

@@ -19,6 +19,8 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
     /// <summary>The tag of a cell that the reader plays with before reading its code.</summary>
     public const string OutputFirstTag = "output-first";
 
+    private const int LongListingLines = 8;
+
     /// <summary>Gets a value indicating whether its outputs come before its code.</summary>
     public bool IsOutputFirst { get; init; }
 
@@ -115,8 +117,9 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
             ? (string.Empty, NumberPlaceholder())
             : ($"<div class=\"picks\" role=\"group\" aria-label=\"Pick a guess\">{buttons}</div>\n", " placeholder=\"or in your own words\"");
         var answer = Answer is null ? string.Empty : $" data-answer=\"{Html.Escape(Answer.ToJson())}\"";
-        // The prompt above the cell has asked already. Only one that asks several things leaves the question open.
-        var label = Prediction?.Count('?') == 1
+        // The prompt above the cell has asked already, unless it asks several things or a listing stands in between.
+        var isPromptNear = IsHidden || IsOutputFirst || Code.Count('\n') < LongListingLines;
+        var label = Prediction?.Count('?') == 1 && isPromptNear
             ? $"<strong>Your prediction</strong><label class=\"offscreen\" for=\"{id}\">{QuestionLabel()}</label>"
             : $"<label for=\"{id}\">{QuestionLabel()}</label>";
         return $"""

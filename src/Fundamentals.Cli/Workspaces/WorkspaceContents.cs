@@ -33,7 +33,7 @@ internal static class WorkspaceContents
         ("artifacts/bin/Fundamentals.Labs", $"{Libraries}/labs", LibraryExtensions),
     ];
 
-    private static readonly string[] SkippedNames = ["runtimes", "Shop.Repaired.csproj"];
+    private static readonly string[] SkippedNames = ["runtimes", "Shop.Repaired.csproj", Scaffolding.FolderName];
 
     private static readonly string[] ContributorPages =
         ["docs/architecture.md", "docs/releasing.md", "docs/testing.md", "docs/writing-a-chapter.md"];

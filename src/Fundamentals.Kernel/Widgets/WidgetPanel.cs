@@ -143,7 +143,7 @@ internal sealed class WidgetPanel(CommRequests comms, string id, JsonObject firs
     private Widget Create(Request request, Input input, JsonObject state)
     {
         (state["description"], state["layout"], state["style"]) = (input.Name, _layout.Reference, _style.Reference);
-        var model = input.Kind switch { "toggle" => "Checkbox", "choice" => "Dropdown", _ => "SelectionSlider" };
+        var model = input.Kind switch { "toggle" => "Checkbox", "slider" => "SelectionSlider", _ => "Dropdown" };
         return comms.Add(new Widget(request, model, state) { Changed = MoveAsync });
     }
 

@@ -28,7 +28,7 @@ public sealed class NotebookDocument
     /// <summary>Gets a copy of the notebook's metadata; empty where it has none.</summary>
     public JsonObject Metadata => (_json["metadata"] as JsonObject)?.DeepClone().AsObject() ?? [];
 
-    /// <summary>Reads a notebook.</summary>
+    /// <summary>Reads a notebook, with its <see cref="Scaffolding"/> in its cells.</summary>
     /// <param name="path">The file.</param>
     /// <exception cref="NotebookFormatException">The file is not a notebook of format 4; the message says why.</exception>
     /// <exception cref="IOException">The file is not there or cannot be read.</exception>
@@ -36,7 +36,7 @@ public sealed class NotebookDocument
     public static NotebookDocument Load(string path)
     {
         ArgumentException.ThrowIfNullOrEmpty(path);
-        return Parse(InputFile.ReadText(path), System.IO.Path.GetFullPath(path));
+        return Scaffolding.Inline(Parse(InputFile.ReadText(path), System.IO.Path.GetFullPath(path)));
     }
 
     /// <summary>Reads a notebook from text.</summary>

@@ -56,13 +56,12 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
         await chapter.RunAsync($"Unstaged.FailingSeeds({Sweep.Of(300, 50)}, 1.Seconds, faults => {breaksGuarantee})") != "");
 
     [Theory]
-    [InlineData("""$"{order.Customer}/{order.Date}" """, 5)]
-    [InlineData("""$"{order.Customer}/{Hash(order.Id) % 4}" """, 5)]
-    [InlineData("order.Country.ToLower()[..1]", 5)]
-    [InlineData("order.Customer.ToUpper()", 1)]
-    public async Task CompareKeys_AnnsPageAsksOneNode_OnlyIfTheCustomerDeterminesTheKey(string key, int nodes) =>
-        Assert.EndsWith($"NodesThatThePageAsks = {nodes} }}", await chapter.RunAsync(
-            $$"""CompareKeys(new() { ["yours"] = order => {{key}} }).Single().ToString()"""));
+    [InlineData("""$"{order.Customer}/{order.Date}" """, false)]
+    [InlineData("""$"{order.Customer}/{Hash(order.Id) % 4}" """, false)]
+    [InlineData("order.Country.ToLower()[..1]", false)]
+    [InlineData("order.Customer.ToUpper()", true)]
+    public async Task AnnsPage_AsksOneNode_OnlyIfTheCustomerDeterminesTheKey(string key, bool asksOne) =>
+        Assert.Equal($"{asksOne}", await chapter.RunAsync($"CanPageCompute(order => {key}).ToString()"));
 
     [Fact]
     public async Task FindOnRing_WithVnodes_AgreesWithTheLibrary() => Assert.Equal("0", await chapter.RunAsync("""

@@ -137,13 +137,34 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     }
 
     [Theory]
-    [InlineData("1,100 ms", false)]
-    [InlineData("1,000 ms", true)]
-    public async Task Round4_LosesTheFreeze_OnceItsStampIsNoNewer(string clock, bool isRobbed)
+    [InlineData("Ann's", "-200 ms", false)]
+    [InlineData("Ann's", "-300 ms", true)]
+    [InlineData("Ann's", "500 ms", false)]
+    [InlineData("the agent's", "300 ms", true)]
+    [InlineData("the checkout's", "-500 ms", false)]
+    public async Task Round4_LosesTheFreeze_OnceItsStampIsNoNewer(string clock, string error, bool isRobbed)
     {
         await chapter.RunCellsAsync("reactivate", "slow-clock");
 
-        Assert.Equal(isRobbed, (await chapter.MoveAsync(("Ann's clock shows", clock))).IsGoalMet);
+        var moved = await chapter.MoveAsync(("The wrong clock is", clock), ("It's off by", error));
+
+        Assert.Equal(isRobbed, moved.IsGoalMet);
+    }
+
+    [Theory]
+    [InlineData("3", "1", "1", "0", @"stale reads: [1-9]")]
+    [InlineData("3", "2", "2", "1", @"Writes wait \d+ ms, reads wait \d+ ms, stale reads: 0")]
+    [InlineData("3", "3", "1", "1", @"Writes fail, reads wait")]
+    [InlineData("5", "3", "3", "2", @"Writes wait \d+ ms, reads wait \d+ ms, stale reads: 0")]
+    [InlineData("5", "3", "3", "3", "Writes fail, reads fail")]
+    public async Task QuorumToy_IsFreshWithOverlap_AndServesWithEnoughReplicas(
+        string n, string w, string r, string down, string expected)
+    {
+        await chapter.RunCellsAsync("quorum-store", "quorum-toy");
+
+        var moved = await chapter.MoveAsync(("N", n), ("W", w), ("R", r), ("Replicas down", down));
+
+        Assert.Matches(expected, moved.Text);
     }
 
     [Theory]

@@ -190,10 +190,18 @@ public sealed partial class LiveWorkshopTests(LiveEngine engine)
         var field = panel.GetByLabel(name, new() { Exact = true });
         if (input.GetProperty("kind").GetString() == "toggle")
             await field.SetCheckedAsync(position == 1);
+        else if (input.GetProperty("kind").GetString() == "order")
+            await ClickStepsAsync(field, label.Split(" → "));
         else if (await field.GetAttributeAsync("role") == "radiogroup")
             await field.GetByRole(AriaRole.Radio).Nth(position).CheckAsync();
         else
             await field.FillAsync($"{position}");
+    }
+
+    private static async Task ClickStepsAsync(ILocator field, string[] steps)
+    {
+        foreach (var step in steps)
+            await field.GetByRole(AriaRole.Button, new() { Name = step, Exact = true }).ClickAsync();
     }
 
     [GeneratedRegex(@"\d\d-[\w-]+\.ipynb", RegexOptions.NonBacktracking)]

@@ -1,5 +1,6 @@
-// A row for each slider, choice or toggle. Rows are updated in place, because the reader may be dragging one.
+// A row for each control. Rows are updated in place, because the reader may be dragging one.
 import { element } from "../../dom";
+import { createOrderRow } from "./order";
 import type { ControlInput } from "./state";
 
 /** A choice with more options than this is a slider. */
@@ -14,6 +15,7 @@ export interface Row {
 
 export function createRow(input: ControlInput, onMove: OnMove): Row {
   if (input.kind === "toggle") return toggle(input, onMove);
+  if (input.kind === "order") return createOrderRow(input, onMove);
   return hasButtons(input) ? choice(input, onMove) : slider(input, onMove);
 }
 
@@ -21,7 +23,8 @@ export function createRow(input: ControlInput, onMove: OnMove): Row {
 export const keyOf = (input: ControlInput): string =>
   JSON.stringify([input.name, input.kind, hasButtons(input) && input.options]);
 
-const hasButtons = ({ kind, options }: ControlInput): boolean => kind === "choice" && options.length <= MAX_BUTTONS;
+const hasButtons = ({ kind, options }: ControlInput): boolean =>
+  kind === "order" || (kind === "choice" && options.length <= MAX_BUTTONS);
 
 function slider({ name }: ControlInput, onMove: OnMove): Row {
   const range = element("input", { type: "range", min: "0", ariaLabel: name });

@@ -93,6 +93,10 @@ input:not([type=range]) { flex: none; width: 1.15em; height: 1.15em; }
 .row[role=radiogroup] > .name { align-self: start; line-height: 1.75em; }
 .options label, .toggle { display: flex; align-items: center; gap: 0.4em; min-height: 1.75em; }
 .toggle { justify-self: start; }
+.order .options { gap: 0.3em; padding-top: 0.25em; }
+.order .hint { grid-column: 2 / -1; font-size: 0.85em; color: var(--quiet); }
+.order .step { padding: 0 0.6em; border-radius: 6px; }
+.order .step[aria-pressed=true] { color: var(--paper); background: var(--text); border-color: var(--text); }
 .footer { display: flex; align-items: center; gap: 0.6em; margin-top: 0.1em; }
 .footer p { flex: 1; margin: 0; }
 .goal { display: grid; align-items: center; }
@@ -138,6 +142,7 @@ slot { display: flow-root; }
   fieldset { grid-template-columns: auto minmax(0, 1fr); }
   .readout { grid-area: 1 / 2; text-align: right; }
   input[type=range], .options { grid-area: 2 / 1 / 3 / 3; }
+  .order .hint { grid-column: 1 / -1; }
   .footer { flex-wrap: wrap; }
   .footer p { flex-basis: 100%; }
   .verdict { flex: 1; text-align: left; }
