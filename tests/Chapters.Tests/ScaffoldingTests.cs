@@ -28,6 +28,30 @@ public sealed class ScaffoldingTests
         where !cell.Source.StartsWith("// ", StringComparison.Ordinal)
         select cell.Id);
 
+    // GitHub's preview folds nothing.
+    [Theory]
+    [MemberData(nameof(Book.ChaptersAndTour), MemberType = typeof(Book))]
+    public void FirstCodeCell_InTheRepository_IsOnlyImports(string chapter)
+    {
+        var stored = NotebookDocument.Parse(File.ReadAllText(Book.PathOf(chapter)), chapter);
+
+        Assert.InRange(stored.Cells.First(cell => cell.Kind == CellKind.Code).Source.Split('\n').Length, 1, 3);
+    }
+
+    // A chapter that the reader keeps must not meet the scripts of a later release.
+    [Fact]
+    public void Workspace_HasTheScaffoldingInsideItsChapter()
+    {
+        using var course = new TemporaryFolder();
+        course.Write("notebooks/scaffolding/00-shop.csx", "var one = 1;");
+        course.Write("notebooks/00.ipynb", NotebookText.Of(NotebookText.Code("#!import \"scaffolding/00-shop.csx\"")));
+
+        var files = WorkspaceContents.Of(new Repository(course.Path));
+
+        Assert.Contains("var one = 1;", Encoding.UTF8.GetString(files.Single(file => file.Name == "00.ipynb").Content));
+        Assert.DoesNotContain(files, file => file.Name.EndsWith(".csx", StringComparison.Ordinal));
+    }
+
     [Fact]
     public void Workspace_KeepsTheMetadata()
     {

@@ -27,6 +27,12 @@ public sealed record AttackOptions
     /// </summary>
     public bool OneFaultAtATime { get; init; }
 
+    /// <summary>
+    /// Gets whether the menu offers only delays within the timeout, for a round about a race. A fix must still survive
+    /// the fault search's longer ones. Default: false.
+    /// </summary>
+    public bool OnlyShortDelays { get; init; }
+
     /// <summary>Gets the users and nodes that never crash, and whose messages are left alone. Default: none.</summary>
     public IReadOnlyList<string> Spared { get; init; } = [];
 

@@ -60,9 +60,13 @@ internal sealed class PickMenu(PickedRun run, AttackOptions options)
         yield return new("Lose it", new(FaultKind.Loss, message.Name));
 
         var delay = new Pick(FaultKind.Delay, message.Name);
-        yield return run.Picks.Contains(delay)
-            ? new("Delay it much longer", delay with { Length = PickLength.Long })
-            : new("Delay it until everything else is over", delay);
+        if (!options.OnlyShortDelays)
+        {
+            yield return run.Picks.Contains(delay)
+                ? new("Delay it much longer", delay with { Length = PickLength.Long })
+                : new("Delay it until everything else is over", delay);
+        }
+
         yield return new("Delay it, but within the timeout", delay with { Length = PickLength.Short });
 
         // A caller accepts a response only once, so a copy would change nothing.

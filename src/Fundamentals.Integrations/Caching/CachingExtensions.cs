@@ -37,13 +37,14 @@ public static class CachingExtensions
     {
         ArgumentNullException.ThrowIfNull(simulation);
         var services = new ServiceCollection();
-        services.AddSingleton<IMemoryCache>(simulation.CreateMemoryCache());
+        var memory = simulation.CreateMemoryCache();
+        services.AddSingleton<IMemoryCache>(memory);
         services.AddSingleton<TimeProvider>(new IncreasingClock(simulation));
         services.AddHybridCache(options => options.DefaultEntryOptions = defaults);
 
         // The cache resolves serializers from the provider for as long as it lives. Neither holds more than memory.
         var library = services.BuildServiceProvider().GetRequiredService<HybridCache>();
-        return new SimulatedHybridCache(simulation, library, defaults?.Flags ?? HybridCacheEntryFlags.None);
+        return new SimulatedHybridCache(simulation, library, memory, defaults?.Flags ?? HybridCacheEntryFlags.None);
     }
 
     /// <summary>Creates a service's <see cref="MemoryCache"/>. Call it in the startup.</summary>
@@ -64,6 +65,16 @@ public static class CachingExtensions
         ArgumentNullException.ThrowIfNull(app);
         return app.Simulation.CreateHybridCache(defaults);
     }
+
+    /// <summary>Lists what a simulated <see cref="HybridCache"/> would serve now, for a picture or a rule.</summary>
+    /// <typeparam name="T">The type of the values. Entries of other types are left out.</typeparam>
+    /// <param name="cache">A cache from <c>CreateHybridCache</c>. Looking at it loads and stores nothing.</param>
+    /// <returns>The values, in the order of their keys.</returns>
+    /// <exception cref="ArgumentException">The cache was made in another way.</exception>
+    public static IReadOnlyDictionary<string, T> Entries<T>(this HybridCache cache) =>
+        cache is SimulatedHybridCache simulated
+            ? simulated.ListEntries<T>()
+            : throw new ArgumentException("Create the cache with app.CreateHybridCache().", nameof(cache));
 
     private sealed class VirtualClock(Simulation simulation) : ISystemClock
     {

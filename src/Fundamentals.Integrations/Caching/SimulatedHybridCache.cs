@@ -1,5 +1,6 @@
 using Fundamentals.Simulator;
 using Microsoft.Extensions.Caching.Hybrid;
+using Microsoft.Extensions.Caching.Memory;
 
 namespace Fundamentals.Integrations;
 
@@ -12,13 +13,18 @@ namespace Fundamentals.Integrations;
 /// The library is called without the caller's execution context. Otherwise its work on the thread pool would look like
 /// a client that has left the simulation.
 /// </remarks>
-internal sealed class SimulatedHybridCache(Simulation simulation, HybridCache library, HybridCacheEntryFlags defaults)
+internal sealed class SimulatedHybridCache(
+    Simulation simulation, HybridCache library, MemoryCache memory, HybridCacheEntryFlags defaults)
     : HybridCache
 {
     private const string CopyKey = "Fundamentals.Integrations.SimulatedHybridCache.Copy";
 
     private static readonly HybridCacheEntryOptions Uncached =
         new() { Flags = HybridCacheEntryFlags.DisableLocalCache };
+
+    // Loads with other flags are kept apart, so a look at an entry doesn't join one.
+    private static readonly HybridCacheEntryOptions OnlyLooking =
+        new() { Flags = HybridCacheEntryFlags.DisableLocalCacheWrite | HybridCacheEntryFlags.DisableCompression };
 
     // Like the library, this tells loads apart by key and flags.
     private readonly Dictionary<(string Key, HybridCacheEntryFlags Flags), object> _loads = [];
@@ -73,6 +79,28 @@ internal sealed class SimulatedHybridCache(Simulation simulation, HybridCache li
     {
         using (EnterLibrary(nameof(RemoveByTagAsync)))
             return library.RemoveByTagAsync(tag, cancellationToken);
+    }
+
+    /// <summary>Asks the library for each key that it has stored, because only it knows which still count.</summary>
+    public SortedDictionary<string, T> ListEntries<T>()
+    {
+        SortedDictionary<string, T> entries = new(StringComparer.Ordinal);
+        using var inLibrary = EnterLibrary(nameof(CachingExtensions.Entries));
+        foreach (var key in memory.Keys.OfType<string>())
+        {
+            var isHit = true;
+            var look = library.GetOrCreateAsync(key, NoteMiss, OnlyLooking);
+            if (isHit && look.IsCompletedSuccessfully)
+                entries[key] = look.Result;
+
+            ValueTask<T> NoteMiss(CancellationToken unused)
+            {
+                isHit = false;
+                return default;
+            }
+        }
+
+        return entries;
     }
 
     // Callers get a failure from their SharedLoad, so the library's own task must not report it as unobserved.

@@ -31,6 +31,7 @@ public sealed class Worker : IDisposable
     private IConnection _connection;
     private int _stepsLeft;
     private bool _isDown;
+    private bool _isInTransaction;
 
     private Worker(string tables, int steps)
     {
@@ -112,6 +113,8 @@ public sealed class Worker : IDisposable
     {
         ArgumentNullException.ThrowIfNull(statement);
         Step($"{statement}");
+        if (!_isInTransaction)
+            RunGuard.Current?.RunningService?.OnCommit();
         return Run(statement).Changed;
     }
 
@@ -139,10 +142,12 @@ public sealed class Worker : IDisposable
         AsyncVoid.Refuse(steps, AsyncTransaction);
         BeginStatement("BEGIN");
         _connection.Run("BEGIN IMMEDIATE");
+        _isInTransaction = true;
         try
         {
             steps();
             Step("COMMIT");
+            RunGuard.Current?.RunningService?.OnCommit();
             BeginStatement("COMMIT");
             _connection.Run("COMMIT");
         }
@@ -150,6 +155,10 @@ public sealed class Worker : IDisposable
         {
             _connection.Run("ROLLBACK");
             throw;
+        }
+        finally
+        {
+            _isInTransaction = false;
         }
     }
 

@@ -263,19 +263,14 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
             (lastFailure < 10.Seconds).ToString()
             """));
 
-    [Fact]
-    public async Task VersionedServer_ChangedAsThePromptSays_FillsTheNewKeyWithTheOldPrice()
+    [Theory]
+    [InlineData("app.Share(\"dune\",", true)]
+    [InlineData("app.Share(key,", false)]
+    public async Task CoalescingServer_UnderUnstagedFaults_IsStaleUnlessItSharesByKey(string sharing, bool isStale)
     {
-        await chapter.RunAsync(chapter.Source("versioned-key")
-            .Edit("cache.Set(key", "cache.Set(\"dune:v\" + version")
-            .Edit("VersionedServer", "Changed"));
+        var server = chapter.Source("coalescing").Edit("app.Share(\"dune\",", sharing).Edit("CoalescingServer", "Edited");
 
-        var picture = await chapter.RunAsync("DrawNoon(RunNoon(Changed, 60))");
-
-        Assert.Matches("Server holds: .*dune:v2[^;]*20 EUR", picture);
-        Assert.DoesNotContain("remov", picture);
-        Assert.Contains("Ann sees 20 EUR", picture);
-        Assert.NotEqual("", await chapter.RunAsync("FindStaleRuns(Changed, servers: 1)"));
+        Assert.Equal(isStale, await chapter.RunAsync($"{server}\nFindStaleRuns(Edited, servers: 1)") != "");
     }
 
     [Fact]
@@ -285,23 +280,6 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
          let queries = CountQueries(RunCrowd(CoalescingServer, 300, intervalMs.Milliseconds, servers))
          select queries == servers).All(isOne => isOne).ToString()
         """));
-
-    [Fact]
-    public async Task CoalescingServer_UnderFaultsAndCancellations_SharesOneQueryAndOutlivesALostOne() =>
-        Assert.Equal("", await chapter.RunAsync("""
-            Unstaged.FailingSeeds(SeedCount, 200.Milliseconds, faults =>
-            {
-                var sim = CreateFaultySimulation(faults, new PriceTable());
-                sim.AddService("Server", CoalescingServer);
-                AddCalls(sim, "Bob", faults.CallTimes(6),
-                    bob => bob.Call("Server", new GetPrice(), faults.Random.Next(1, 100).Milliseconds));
-                var ann = sim.AddUser("Ann", after: 31.Seconds, ann => OpenPage(ann));
-                sim.RunFor(29.Seconds);
-                var queries = CountQueries(sim);
-                sim.Run();
-                return queries > 1 || ann.Result != "sees 20 EUR";
-            })
-            """));
 
     [Fact]
     [Trait("Runs", "InFull")]
@@ -472,25 +450,6 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         Assert.Equal(25, await ReadAsync(a, "dune", afterLocalExpiration, "prices"));
     }
 
-    [Theory]
-    [InlineData("load", "dune 20, dune 20, then dune 20, emma 20")]
-    [InlineData("loads[query.Book]", "dune 20, emma 20")]
-    public async Task CoalescingServer_WithTwoBooks_NeedsATaskForEachKey(string task, string expected)
-    {
-        const string loads =
-            """Dictionary<string, Task<BookPrice>?> loads = new() { ["dune"] = null, ["emma"] = null };""";
-        var server = ForAnyBook(chapter.Source("coalescing"))
-            .Edit("new GetBook()", "query")
-            .Edit("\"dune\"", "query.Book")
-            .Edit("load = null;", $"load = null; {loads}")
-            .Edit("load is", $"{task} is")
-            .Edit("load.", $"{task}.")
-            .Edit("load = LoadAndFillAsync()", $"{task} = LoadAndFillAsync(query)")
-            .Edit("LoadAndFillAsync()", "LoadAndFillAsync(GetBook query)");
-
-        Assert.Equal(expected, await chapter.RunAsync($"{server}\nReadTwoBooks(CoalescingBookServer, null)"));
-    }
-
     [Fact]
     public async Task VersionedServer_WithTwoBooks_ShowsBothCurrentPrices() =>
         Assert.Equal("dune 25, emma 20", await chapter.RunAsync($"""
@@ -516,13 +475,11 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     }
 
     // Makes the edits that a reader would, so that a server's messages and keys name the book.
-    private static string ForAnyBook(string server) => server
+    private static string ForAnyVersionedBook(string server) => server
         .Edit("Server(Service", "BookServer(Service")
         .Edit("GetPrice", "GetBook")
         .Edit("<Price>", "<BookPrice>")
-        .Edit("out Price?", "out BookPrice?");
-
-    private static string ForAnyVersionedBook(string server) => ForAnyBook(server)
+        .Edit("out Price?", "out BookPrice?")
         .Edit("SetPrice", "SetBook")
         .Edit("dune:", "{query.Book}:");
 
@@ -538,7 +495,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "database", "read-price", "shared-counter-stories", "run-noon", "draw-noon",
+                "setup", "read-price", "shared-counter-stories",
                 "count-queries", "coalescing", "instances", "versioned-key", "shared-counter",
                 "draw-flush", "limited-page", "limited-wiring", "cold-settings", "cold-chart", "measure-ttl");
             await RunAsync($"{UnstagedFaults.Cell}\nconst int SeedCount = {Sweep.Of(100, 40)};");

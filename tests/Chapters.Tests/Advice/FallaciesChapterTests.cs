@@ -169,6 +169,45 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
         Assert.Equal(isGreen, await IsGreenAsync(endpoint, "webhooks"));
     }
 
+    [Theory]
+    [InlineData("15 s", "on", true)]
+    [InlineData("15 s", "off", false)]
+    [InlineData("5 s", "on", false)]
+    [InlineData("30 s", "on", false)]
+    public async Task AddressCache_NeedsEvictionAndAModerateTtl(string ttl, string evicts, bool isWon)
+    {
+        await chapter.RunCellsAsync("address-cache");
+
+        var moved = await chapter.MoveAsync(("TTL", ttl), ("Forget the address after an error", evicts));
+
+        Assert.Equal(isWon, moved.IsGoalMet);
+    }
+
+    [Fact]
+    public async Task Rollout_OfAllItsOrders_IsSafeOnlyAsExpandAndContract()
+    {
+        await chapter.RunCellsAsync("rename", "rollout-order");
+        List<string> safe = [];
+
+        foreach (var order in (await chapter.MoveAsync()).Inputs[0].Options)
+        {
+            if ((await chapter.MoveAsync(("Rollout", order))).IsGoalMet == true)
+                safe.Add(order);
+        }
+
+        Assert.Equal(["Shop adds price → Queue empties → Billing reads price → Shop drops cents"], safe);
+    }
+
+    [Theory]
+    [InlineData("Use a binary format, MessagePack")]
+    [InlineData("Compress with gzip")]
+    public async Task Egress_WithAnotherSingleChange_StaysAboveATenth(string change)
+    {
+        await chapter.RunCellsAsync("rename", "send-less", "egress");
+
+        Assert.False((await chapter.MoveAsync((change, "on"))).IsGoalMet);
+    }
+
     [Fact]
     [Trait("Runs", "InFull")]
     public async Task FanOut_WithRarerSlowResponses_SlowsAboutOnePageInTen()

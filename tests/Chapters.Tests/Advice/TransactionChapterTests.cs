@@ -167,7 +167,8 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     public async Task TwoOrders_EditedSoThatNoSaleIsLost_ReportNoOverwrite(string before, string after, string title)
     {
         var text = await chapter.RunAsync(
-            Change("lost-run", before, after).Edit("RunTwoOrders", "RunEditedOrders"));
+            Change("lost-run", before, after).Edit("RunTwoOrders", "RunEditedOrders")
+                + "\nTransactionTimeline.Of(RunEditedOrders(Isolation.ReadCommitted))");
 
         Assert.Matches($"^({title}) at read committed", text);
         Assert.DoesNotContain("overwrites", text);
@@ -177,22 +178,6 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     public async Task Payments_AtTheSerializableLevel_AbortThePhoneForItsRead() => Assert.Contains(
         "aborts Phone and discards its writes, because Laptop has set cash",
         await chapter.RunAsync("TransactionTimeline.Of(RunTwoPayments(Isolation.Serializable))"));
-
-    [Theory]
-    [InlineData("in basket)", "in basket)", "1 3 5 7 9")]
-    [InlineData("in basket)", "in basket.Order())", "")]
-    [InlineData("SelectForUpdate(title);", "SelectForUpdate(basket[0]);", "")]
-    public async Task BuyBasket_AtEveryArrivalTime_DeadlocksOnlyOnOppositeOrders(
-        string before, string after, string times) =>
-        Assert.Equal($"[{times}]", await chapter.RunAsync($$"""
-            {{Change("basket", before, after)}}
-            var deadlockTimes =
-                from basket in new[] { "Emma, Dune", "Dune, Emma" }
-                from step in Enumerable.Range(0, 13)
-                where RunBaskets(basket.Split(", "), 1 + 2 * step).Outcome != "Ann commits, and Bob commits"
-                select 1 + 2 * step;
-            $"[{string.Join(' ', deadlockTimes)}]"
-            """));
 
     // No two of these baskets share two books, so only all three together can form a cycle.
     [Theory]
@@ -228,9 +213,9 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "lost-run", "payments", "sale-results", "occ-run", "rush", "race", "stale-retry",
-                "draw-locks", "rush-totals", "participant", "coordinator", "order", "dirty-run", "read-skew-run",
-                "mvcc", "levels", "hot-run", "lost-cycle", "explore");
+                "setup", "lost-run", "payments", "write-skew-run", "sale-results", "occ-run", "rush", "race",
+                "stale-retry", "draw-locks", "rush-totals", "participant", "coordinator", "order", "dirty-run",
+                "read-skew-run", "mvcc", "levels", "hot-run", "lost-cycle", "explore");
             await RunAsync($"""
                 {Source("shard")}
                 {UnstagedFaults.Cell}

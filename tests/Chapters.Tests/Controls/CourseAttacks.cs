@@ -36,7 +36,8 @@ internal static class CourseAttacks
             db.Map((Cancel request) => { reserved.Remove(request.Order); });
         """;
 
-    public static CourseAttack[] All { get; } = [.. InTour(), .. InFirstChapters(), .. InCapChapter(), .. InLaterChapters()];
+    public static CourseAttack[] All { get; } =
+        [.. InTour(), .. InFirstChapters(), .. InCapChapter(), .. InLaterChapters(), .. InChaptersOnServices()];
 
     private static Change SetQuorums(int w, int r) =>
         new("card-design", Quorums, Quorums.Edit("w: 3", $"w: {w}").Edit("r: 1", $"r: {r}"));
@@ -210,11 +211,66 @@ internal static class CourseAttacks
                 new("sticky-design", "primary.Send", "await primary.Call"),
             ],
         };
+        const string CatchUp = "if (await TryAsk(db, \"East 2\", \"your log?\") == Lamp)";
+        yield return new("06-replication.ipynb", "cut-attack")
+        {
+            HugeWait = new("cut-attack", "timeout: 100.Milliseconds", "timeout: 5.Minutes"),
+            HalfFixes =
+            [
+                new("cut-attack", CatchUp, """
+                    if (await TryAsk(db, "East 2", "your log?") is not { } log)
+                        return;
+                    if (log == Lamp)
+                    """),
+            ],
+            AnswersNobody = [new("cut-attack", "onEast1 = Lamp;", $"await db.{Forever};")],
+        };
+    }
+
+    private static IEnumerable<CourseAttack> InChaptersOnServices()
+    {
+        const string Remove = "await cache.RemoveAsync(\"dune\");";
+        const string Publish = "await app.Call(\"Queue\", new Publish(orderId));";
+        var hybridShop = ReaderSession.SourceOf("15-caches.ipynb", "old-price-attack");
+        var versionedShop = hybridShop
+            .Edit("    app.Map(async (GetPrice", "    var version = 1;\n    app.Map(async (GetPrice")
+            .Edit(Remove, "version++;")
+            .Edit("\"dune\"", "$\"dune:v{version}\"");
+        yield return new("15-caches.ipynb", "old-price-attack")
+        {
+            HugeWait = new("old-price-attack", "query, token)", "query, 5.Minutes)"),
+            HalfFixes =
+            [
+                new("old-price-attack", "Expiration = 5.Minutes", "Expiration = 5.Seconds"),
+                new("old-price-attack", Remove, "await cache.SetAsync(\"dune\", new Price(change.Euros));"),
+                new("old-price-attack", Remove, $"{Remove} await app.Delay(200.Milliseconds); {Remove}"),
+            ],
+            Faulty = [new("old-price-attack", "GetOrCreateAsync(\"dune\"", "GetOrCreateAsync($\"{app.Now.Ticks}\"")],
+            AnswersNobody = [new("old-price-attack", "await app.Call(\"Database\", change);", $"await app.{Forever};")],
+            Fixes = [new("old-price-attack", hybridShop, versionedShop)],
+        };
+        yield return new("12-messages.ipynb", "deployment-attack")
+        {
+            HugeWait = new("deployment-attack", "Publish(orderId))", "Publish(orderId), timeout: 5.Minutes)"),
+            HalfFixes =
+            [
+                new("deployment-attack", "await new Db", $"{Publish} await new Db"),
+                new("deployment-attack", Publish, $"try {{ }} finally {{ {Publish} }}"),
+            ],
+            AnswersNobody = [new("deployment-attack", "await new Db", $"await app.{Forever}; await new Db")],
+        };
+        yield return new("12-messages.ipynb", "debit-attack")
+        {
+            HugeWait = new("debit-design", "100.Milliseconds", "1.Hours"),
+            HalfFixes = [new("debit-design", "if (await db.Count", "using var only = await app.Lock(key); if (await db.Count")],
+            AnswersNobody = [new("debit-design", "== 0", "< 0")],
+            Fixes = [new("debit-design", "(key TEXT)", "(key TEXT PRIMARY KEY)")],
+        };
         const string Pay = "    await ChargeCard(app, orderId: message.Body);\n";
         const string Ack = "    Ack(app, message);\n";
         yield return new("12-messages.ipynb", "tuesday")
         {
-            HugeWait = new("shop", "visibilityMs = 40", "visibilityMs = 300_000"),
+            HugeWait = new("consumer", "visibilityMs = 40", "visibilityMs = 300_000"),
             HalfFixes = [new("payment", Pay + Ack, Ack + Pay)],
             AnswersNobody = [new("payment", Pay + Ack, Ack)],
         };

@@ -66,6 +66,29 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
     }
 
     [Fact]
+    public async Task Order_OffersEveryOrderThatKeepsEachSequence_AndReturnsTheChosenOne()
+    {
+        var shown = await ShowAsync("""Interact(ui => string.Concat(ui.Order("Steps", ["a", "b"], ["X"])));""");
+
+        var moved = await MoveAsync(shown, ("Steps", "a → X → b"));
+
+        Assert.Equal(["a → b → X", "a → X → b", "X → a → b"], OptionsOf(shown.Data, 0));
+        Assert.StartsWith("abX\n", shown.Data.Text, StringComparison.Ordinal);
+        Assert.StartsWith("aXb\n", moved.Text, StringComparison.Ordinal);
+    }
+
+    [Theory]
+    [InlineData("""["a"], ["a"]""", "a different name")]
+    [InlineData("""["a → b"]""", "has no '→'")]
+    [InlineData("""["a"], ["b"], ["c"], ["d"], ["e"], ["f"], ["g"]""", "more than 1000 orders")]
+    public async Task Order_WithUnfitSteps_SaysWhatToChange(string sequences, string advice)
+    {
+        var shown = await ShowAsync($"""Interact(ui => ui.Order("Steps", {sequences}));""");
+
+        Assert.Contains(advice, shown.Data.Text, StringComparison.Ordinal);
+    }
+
+    [Fact]
     public async Task Move_OptionsThatPrintTheSame_CanEachBeChosen()
     {
         var shown = await ShowAsync(

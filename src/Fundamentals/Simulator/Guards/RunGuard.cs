@@ -27,6 +27,9 @@ internal sealed class RunGuard(Simulation simulation)
     /// <summary>Gets the guard whose event this thread is executing, or null outside simulated code.</summary>
     public static RunGuard? Current => Innermost is { _underWay: not null } running ? running : null;
 
+    /// <summary>Gets the service whose code is running, or null.</summary>
+    public Service? RunningService => simulation.CurrentService;
+
     public LoopThread Loop { get; } = new();
 
     public Diagnosis Diagnosis { get; } = new(simulation);

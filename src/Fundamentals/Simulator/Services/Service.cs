@@ -13,6 +13,7 @@ public sealed class Service : Caller
     private readonly ServiceHost _host;
     private readonly Dictionary<object, Handler> _handlers = []; // by the request's text or type
     private Action? _afterStep;
+    private bool _hasActedInStep;
 
     internal Service(Simulation simulation, ServiceHost host)
         : base(simulation, host.Node.Name) => _host = host;
@@ -160,6 +161,21 @@ public sealed class Service : Caller
             _afterStep = null;
             actions();
         }
+
+        _hasActedInStep = false;
+    }
+
+    /// <summary>Refuses a commit to a real database that no simulated crash could come just before.</summary>
+    internal void OnCommit()
+    {
+        if (_hasActedInStep && !_host.IsDurable && !IsStartingUp)
+        {
+            Reject($"{Name} commits SQL after another commit or a message, with no await in between. A real crash can "
+                + "strike there, but a simulated one can't. Put `await app.Delay(1.Milliseconds)` before the "
+                + "statement, or put both writes in one Transaction.");
+        }
+
+        _hasActedInStep = true;
     }
 
     internal override bool Allows(string operation)
@@ -189,8 +205,11 @@ public sealed class Service : Caller
         return true;
     }
 
-    internal override (Message Message, long Sent) Transmit(string to, object body, long request) =>
-        _host.Transmit(to, body, request);
+    internal override (Message Message, long Sent) Transmit(string to, object body, long request)
+    {
+        _hasActedInStep = true;
+        return _host.Transmit(to, body, request);
+    }
 
     internal override IDisposable SetAlarm(TimeSpan after, IAlarm alarm) => _host.SetAlarm(after, alarm);
 

@@ -2,7 +2,7 @@
 
 export interface Offer {
   text: string;
-  /** What to add to the picks. Only C# reads it. */
+  /** What to add to the picks. */
   pick: string;
 }
 

@@ -6,15 +6,10 @@ import type { Moves } from "../moves";
 import { type Feedback, Role, symbolOf } from "../role";
 import type { Board, Chip, Point, Spot } from "./board";
 import { Handles } from "./handles";
+import { invitation } from "./invitation";
 import { Menu } from "./menu";
 
 const NOT_CLICKABLE = "You can't click this run. Edit the code to try again, or press Reset to choose your own faults.";
-
-function invitation({ spots }: Board): string {
-  const hasBars = spots.some(({ kind }) => kind === "bar");
-  if (hasBars && spots.every(({ kind }) => kind === "bar")) return "Click a service to crash it.";
-  return `You are the network. Click a circle to attack a message${hasBars ? ", or a service to crash it" : ""}.`;
-}
 
 export class AttackRow {
   readonly #goal = element("span");

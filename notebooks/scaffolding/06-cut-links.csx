@@ -1,0 +1,81 @@
+void FailOverToWest(Simulation sim)
+{
+    const string Lamp = "Ann's lamp", Empty = "no orders";
+    var (onEast1, onEast2, onWest, hasWestTakenOver) = (Empty, Empty, Empty, false);
+    NodeState Describe(string held, bool isPrimary) =>
+        NodeState.Replica(held) with { Role = isPrimary ? "primary" : "follower" };
+
+    sim.Network.Options = new() { Latency = 10.Milliseconds };
+    var ann = sim.AddUser("Ann", async ann => $"sees “{await ann.Call<string>("East 1", Lamp)}”");
+    sim.AddDurableService("East 1", db =>
+    {
+        db.Map(Lamp, async () =>
+        {
+            onEast1 = Lamp;
+            await await Task.WhenAny(db.Call("East 2", Lamp), db.Call("West", Lamp));
+            return "Confirmed";
+        });
+        db.Map("alive?", () => "yes");
+        db.Show(() => Describe(onEast1, isPrimary: true));
+    });
+    sim.AddDurableService("East 2", db =>
+    {
+        db.Map(Lamp, () => { onEast2 = Lamp; });
+        db.Map("your log?", () => onEast2);
+        db.Show(() => Describe(onEast2, isPrimary: false));
+    });
+    sim.AddDurableService("West", db =>
+    {
+        db.Map(Lamp, () => { onWest = Lamp; });
+        db.OnStart(async () =>
+        {
+            await db.Delay(100.Milliseconds);
+            if (await TryAsk(db, "East 1", "alive?") is not null)
+                return;
+            if (await TryAsk(db, "East 2", "your log?") == Lamp)
+                onWest = Lamp;
+            hasWestTakenOver = true;
+            db.Note("takes over");
+        });
+        db.Show(() => Describe(onWest, hasWestTakenOver));
+    });
+    sim.Never("the new primary lacks a confirmed order",
+        () => ann.Result == "sees “Confirmed”" && hasWestTakenOver && onWest != Lamp);
+    sim.RunFor(10.Seconds);
+}
+
+async Task<string?> TryAsk(Service db, string replica, string question)
+{
+    try
+    {
+        return await db.Call<string>(replica, question, timeout: 100.Milliseconds);
+    }
+    catch (Exception error) when (error.IsFailedCall())
+    {
+        return null;
+    }
+}
+
+NetworkAttack.Run(FailOverToWest, new()
+{
+    Goal = "Let Ann see “Confirmed”, and then lose her order.",
+    Faults = [FaultKind.Partition],
+    Outages = Outages.Permanent,
+    Spared = ["Ann"],
+    Picture = new()
+    {
+        OpensOnMap = true,
+        Places = [new("Ann", 0, 0), new("East 1", 1, 0), new("East 2", 1, 2), new("West", 3, 0)],
+    },
+    Lessons =
+    [
+        (new Story("The new primary lacks*")
+            .Then("East 1 → Ann: Confirmed", "East 2 has the second copy.")
+            .Harm("West takes over", "West can reach neither copy."),
+            "Both copies were on the wrong side."),
+        (new Story("Ann sees*")
+            .Then("East 2 → West: Ann's lamp", "West fetches the order from East 2.")
+            .Then("West takes over"),
+            "West takes over, but it catches up first. You can cut another link."),
+    ],
+});

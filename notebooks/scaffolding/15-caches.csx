@@ -1,0 +1,176 @@
+using Microsoft.Extensions.Caching.Hybrid;
+using Microsoft.Extensions.Caching.Memory;
+
+record Price(int Euros) { public override string ToString() => $"{Euros} EUR"; }
+
+void Database(Service db)
+{
+    var held = new Price(20);
+    db.Map((GetPrice query) => held);
+    db.Map((SetPrice change) => { held = new Price(change.Euros); });
+    db.Show(() => NodeState.Replica($"{held}"));
+}
+
+// A query takes 100 ms, and a server's other calls 10 ms. Users reach their server at once,
+// except for Ann, whose request and response would otherwise share one line in the pictures.
+DeliveryDecision? DelayCalls(Message message) => message switch
+{
+    { To: "Database", Body: GetPrice } => DeliveryDecision.Delay(50.Milliseconds),
+    { From: "Database", Body: Price } => DeliveryDecision.Delay(50.Milliseconds),
+    { To: "Database" or "Redis" } => DeliveryDecision.Delay(5.Milliseconds),
+    { From: "Database" or "Redis" } => DeliveryDecision.Delay(5.Milliseconds),
+    { From: "Ann" } or { To: "Ann" } => DeliveryDecision.Delay(1.Milliseconds),
+    _ => null,
+};
+
+Simulation CreateShop()
+{
+    var sim = new Simulation(seed: 1, latency: TimeSpan.Zero, timeout: 1.Seconds);
+    sim.Network.Install(DelayCalls);
+    sim.AddDurableService("Database", Database);
+    return sim;
+}
+
+NodeState DescribeCache(MemoryCache cache, int? version = null, string? newestKey = null)
+{
+    newestKey ??= cache.Keys.Max(key => $"{key}") ?? "dune";
+    var state = NodeState.Replica(cache.Get(newestKey)?.ToString());
+    if (newestKey != "dune")
+        state = state with { Role = newestKey };
+    return version is null ? state : state with { Variable = $"looks up dune:v{version}" };
+}
+
+NodeState DescribeCache(HybridCache cache) =>
+    NodeState.Replica(cache.Entries<Price>().Values.LastOrDefault()?.ToString());
+
+// Compares the customer's page with what the database held at that moment.
+bool SawStalePrice(Client customer)
+{
+    var trace = customer.Simulation.Trace;
+    var seenAt = trace.Events.LastOrDefault(e => e.Node == customer.Name).At;
+    var held = trace.States.LastOrDefault(s => s.Node == "Database" && s.At <= seenAt);
+    return customer.Result.StartsWith("sees") && customer.Result != $"sees {held.State.Value}";
+}
+
+async Task<string> OpenPage(Caller user, string server = "Server") =>
+    $"sees {await user.Call<Price>(server, new GetPrice(), 2.Seconds)}";
+
+async Task<string> ChangePrice(Caller user, int euros, string server = "Server")
+{
+    await user.Call(server, new SetPrice(euros), 2.Seconds);
+    return $"sets {euros} EUR";
+}
+
+void ShowOutcome(ControlPanel ui, Simulation sim, OutcomeKind ifFresh)
+{
+    var ann = sim.Clients.Single(client => client.Name == "Ann");
+    var (name, kind) = ann.IsServed is false ? ("no page", OutcomeKind.Refused)
+        : SawStalePrice(ann) ? ("stale", OutcomeKind.Harm) : ("not stale", ifFresh);
+    ui.Outcome(name, kind);
+}
+
+Story[] noonStories =
+[
+    new Story("*Ann sees 25 EUR", "The stale price lands under the old key, so Ann sees 25 EUR")
+        .Then("Server → Maya: OK", "New requests now use dune:v2.")
+        .Then("Database → Server: 20 EUR", "Bob fills dune:v1, the key that he started with.")
+        .Then("Server holds *dune:v1*")
+        .Then("Database → Server: 25 EUR", "Ann misses dune:v2, so she loads the new price."),
+];
+
+Diagram DrawNoon(Simulation sim, Story[]? stories = null)
+{
+    var load = sim.Trace.Where(e => e.Node == "Bob" && e.Message?.Body is GetPrice or Price).Events;
+    string[] order = ["Ann", "Bob", "Maya", "Server", "Database"];
+    if (sim.Trace.Names.Contains("Redis"))
+        order = ["Ann", "Bob", "Server B", "Database", "Redis", "Server A", "Maya"];
+    var oldVersion = sim.Trace.States.Where(s => s.Node == "Redis")
+        .Select(s => s.State.Value).FirstOrDefault();
+    return Lifelines.Of(sim.Trace.Where(e => e.Kind != TraceKind.Note), sim.Outcome, new()
+    {
+        Stories = stories ?? noonStories,
+        ColorOf = held => held.Contains("20 EUR") || held == oldVersion ? 0 : 1,
+        Order = [.. order.Intersect(sim.Trace.Names)],
+        Periods = load is [var first, .., var last] ? [new("Bob", first.At, last.At, "gap")] : [],
+    });
+}
+
+Simulation RunNoon(Action<Service> webServer, int mayaStartsAtMs)
+{
+    var sim = CreateShop();
+    sim.AddService("Server", webServer);
+    sim.AddUser("Bob", bob => OpenPage(bob));
+    sim.AddUser("Maya", after: mayaStartsAtMs.Milliseconds, maya => ChangePrice(maya, euros: 25));
+    var ann = sim.AddUser("Ann", after: 4.Minutes, ann => OpenPage(ann));
+    sim.Never("Ann sees a stale price", () => SawStalePrice(ann));
+    sim.Eventually("Ann gets a page", () => ann.IsServed is true);
+    sim.Run();
+    return sim;
+}
+
+// Round 1. Bob's visit finds the cache empty, and Ann's comes after Maya has been told “saved”.
+void RunPriceChange(Simulation sim, Action<Service> webServer, TimeSpan annAt, int annsVisits = 1)
+{
+    sim.Network.Options = new() { Latency = 10.Milliseconds };
+    sim.AddService("Server", webServer);
+    var queries = 0;
+    sim.AddDurableService("Database", db =>
+    {
+        var held = new Price(20);
+        db.Map((GetPrice query) =>
+        {
+            queries++;
+            return held;
+        });
+        db.Map((SetPrice change) => { held = new Price(change.Euros); });
+        db.Show(() => NodeState.Replica($"{held}"));
+    });
+    sim.AddUser("Bob", bob => OpenPage(bob));
+    var maya = sim.AddUser("Maya", after: 100.Milliseconds, maya => ChangePrice(maya, euros: 25));
+    var isStale = false;
+    var ann = sim.AddUser("Ann", after: annAt, async ann =>
+    {
+        var (isSaved, page) = (maya.IsServed is true, "");
+        for (var visit = 0; visit < annsVisits; visit++)
+            page = await OpenPage(ann);
+        isStale = isSaved && page != "sees 25 EUR";
+        return page;
+    });
+    bool HasFault() => sim.Faults.Schedule.Faults.Count > 0;
+    sim.Never("Ann sees the old price", () => isStale);
+    sim.Never("the cache saves no query", () => queries > 2 && !HasFault());
+    sim.Eventually("Ann sees the new price", () => ann.Result == "sees 25 EUR" || HasFault());
+    sim.RunFor(annAt + 10.Seconds);
+}
+
+AttackOptions AttackOldPrice(Action<Simulation> soonAfter) => new()
+{
+    Goal = "Let Maya save 25 EUR, and still show Ann 20 EUR four minutes later.",
+    Faults = [FaultKind.Delay],
+    OnlyShortDelays = true,
+    OneFaultAtATime = true,
+    Spared = ["Ann", "Bob", "Maya"],
+    OtherScenario = soonAfter,
+    Picture = new()
+    {
+        Order = ["Ann", "Bob", "Maya", "Server", "Database"],
+        ColorOf = held => held.Contains("20 EUR") ? 0 : 1,
+    },
+    Lessons =
+    [
+        (new Story("Ann sees the old price")
+            .Then("Server → Maya: OK", "Maya removes nothing, because the cache is empty.")
+            .Then("Server holds 20 EUR", "Bob's query returns, and fills in the old price.")
+            .Harm("Server → Ann: 20 EUR", "Nothing removes it again."),
+            "The old price was on its way to the cache, where Maya couldn't reach it."),
+        (new Story("*Ann sees 25 EUR")
+            .Then("Server → Maya: OK")
+            .Then("Server → Bob: 25 EUR", "Bob's query was late, so it read the new price."),
+            "That query hadn't read anything yet. Which message carries the old price?"),
+        (new Story("*Ann sees 25 EUR")
+            .Then("Server holds 20 EUR", "Bob fills the cache.")
+            .Then("Server holds nothing", "Maya removes that entry.")
+            .Then("Server → Ann: 25 EUR"),
+            "Maya removes whatever is in the cache. Can the old price get there after her?"),
+    ],
+};

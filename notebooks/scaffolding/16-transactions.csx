@@ -1,0 +1,29 @@
+// Round 1. A checkout's first step reads the stock, and its second saves one fewer and commits.
+Func<Diagram> ScheduleCheckouts(ControlPanel ui, Isolation level)
+{
+    const int Copies = 3;
+    string[] customers = ["Ann", "Bob", "Cleo"];
+    var steps = ui.Order("Steps", [.. customers.Select(name => new[] { $"{name} reads", $"{name} saves" })]);
+    var db = new MultiVersionStore(level, ("stock", Copies));
+    Dictionary<string, (StoreTransaction Transaction, int Stock)> checkouts = [];
+    var (sales, hasRisen) = (0, false);
+    foreach (var name in steps.Select(step => step.Split(' ')[0]))
+    {
+        if (!checkouts.TryGetValue(name, out var checkout))
+        {
+            var transaction = db.Begin(name);
+            checkouts[name] = (transaction, transaction.Read("stock"));
+            continue;
+        }
+        var before = db["stock"];
+        checkout.Transaction.Write("stock", checkout.Stock - 1);
+        sales += checkout.Transaction.TryCommit() ? 1 : 0;
+        hasRisen |= db["stock"] > before;
+    }
+
+    var isRight = db["stock"] == Copies - sales;
+    ui.Outcome(isRight ? "right" : "wrong", isRight ? OutcomeKind.Safe : OutcomeKind.Harm);
+    ui.AttackGoal("Make a sale raise the stock.", hasRisen,
+        success: $"{sales} copies are sold, and the stock says {db["stock"]}.");
+    return () => TransactionTimeline.Of(db);
+}
