@@ -104,9 +104,11 @@ Picture DrawMoves(
 // Charts each node's keys after a node has joined, with what the vnodes cost.
 Picture DrawGrowth(ConsistentHashRing before, ConsistentHashRing after)
 {
-    var owners = keys.Select(key => new KeyOwners(before.NodeFor(key), after.NodeFor(key))).ToList();
+    var owners = keys.Select(key => new KeyOwners(before.NodeFor(key), after.NodeFor(key)))
+        .ToList();
     var change = new NodeChange([.. before.Nodes], [.. after.Nodes], owners);
-    var donorCount = owners.Where(key => key.Before != key.After).DistinctBy(key => key.Before).Count();
+    var donorCount = owners.Where(key => key.Before != key.After)
+        .DistinctBy(key => key.Before).Count();
     var peak = KeyLoad.Of(after, keys).PeakToMean;
     var newcomers = string.Join(" and ", after.Nodes.Except(before.Nodes).DefaultIfEmpty("Nobody"));
     return ColumnChart.Of($"The fullest node has {peak:0.00} times its fair share",
@@ -117,7 +119,8 @@ Picture DrawGrowth(ConsistentHashRing before, ConsistentHashRing after)
             ],
             ("a fair share", keys.Count / after.Nodes.Count))
         .WithSubtitle($"{newcomers} takes keys from {donorCount} of {before.Nodes.Count} nodes. "
-            + $"Arcs to hand over: {before.RangesMovedTo(after).Count}. Points: {after.Points.Count:N0}.");
+            + $"Arcs to hand over: {before.RangesMovedTo(after).Count}. "
+            + $"Points: {after.Points.Count:N0}.");
 }
 
 // Draws rings, provided that the hash function spreads the keys all around them.

@@ -3,7 +3,8 @@ record Query(FormattableString Sql) { public override string ToString() => "SELE
 record Found(long Rows) { public override string ToString() => $"{Rows} found"; }
 record Commit(FormattableString[] Statements)
 {
-    public override string ToString() => string.Join(" + ", Statements.Select(sql => sql.Format.Split(' ')[0]));
+    public override string ToString() =>
+        string.Join(" + ", Statements.Select(sql => sql.Format.Split(' ')[0]));
 }
 
 class Db(Service app)
@@ -26,7 +27,8 @@ void AddDatabase(Simulation sim, Worker sqlite, Func<string> describe)
         {
             try
             {
-                sqlite.Transaction(() => Array.ForEach(commit.Statements, sql => sqlite.Execute(sql)));
+                sqlite.Transaction(() =>
+                    Array.ForEach(commit.Statements, sql => sqlite.Execute(sql)));
             }
             catch (Exception error) when (error.Message.StartsWith("SQLite Error 19:"))
             {

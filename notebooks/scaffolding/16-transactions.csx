@@ -3,7 +3,8 @@ Func<Diagram> ScheduleCheckouts(ControlPanel ui, Isolation level)
 {
     const int Copies = 3;
     string[] customers = ["Ann", "Bob", "Cleo"];
-    var steps = ui.Order("Steps", [.. customers.Select(name => new[] { $"{name} reads", $"{name} saves" })]);
+    var steps = ui.Order("Steps",
+        [.. customers.Select(name => new[] { $"{name} reads", $"{name} saves" })]);
     var db = new MultiVersionStore(level, ("stock", Copies));
     Dictionary<string, (StoreTransaction Transaction, int Stock)> checkouts = [];
     var (sales, hasRisen) = (0, false);

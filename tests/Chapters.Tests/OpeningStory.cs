@@ -20,7 +20,6 @@ internal static partial class OpeningStory
         "down for 40 minutes",
         "40 euros each",
         "charged 240 euros",
-        "charged 80 euros",
     ];
 
     /// <summary>Blanks out the invented details, and the minutes, which may follow the opening game.</summary>

@@ -276,7 +276,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     [Fact]
     public async Task CoalescingServer_AtAnyRate_SendsOneQueryPerServer() => Assert.Equal("True", await chapter.RunAsync("""
         (from servers in Enumerable.Range(1, 4)
-         from intervalMs in new[] { 0, 1, 7, 20 }
+         from intervalMs in new[] { 0, 3, 7, 22 }
          let queries = CountQueries(RunCrowd(CoalescingServer, 300, intervalMs.Milliseconds, servers))
          select queries == servers).All(isOne => isOne).ToString()
         """));

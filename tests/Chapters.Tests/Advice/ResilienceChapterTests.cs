@@ -464,7 +464,7 @@ public sealed class ResilienceChapterTests(ResilienceChapterTests.Chapter chapte
         public override async ValueTask InitializeAsync()
         {
             await RunCellsAsync(
-                "setup", "all-or-nothing", "with-timeout", "price", "async-service", "price-run", "retry-loop",
+                "setup", "all-or-nothing", "with-timeout", "price", "price-run", "retry-loop",
                 "budget-class", "budget-loop", "draw-slowdown", "instead", "degrading", "pipeline");
             await RunAsync(UnstagedFaults.Cell);
             await RunAsync(CountViolations);

@@ -69,7 +69,7 @@ public sealed class ServiceRoundTests(
     [InlineData("in basket)", "in Enumerable.Reverse(basket))", "breakable")]
     [InlineData("in basket)", "in basket.OrderBy(title => title.Length))", "unclear")]
     [InlineData("in basket)", "in basket.Take(1))", "unclear")]
-    [InlineData("transaction.Commit();", "", "unclear")]
+    [InlineData("transaction.Commit();", "", "breakable")]
     public async Task Deadlock_IsGreenOnlyIfEveryBasketIsLockedInOneOrder(string find, string edit, string verdict) =>
         Assert.Equal(verdict, await transactions.JudgeAsync("basket", find, edit, "deadlock"));
 

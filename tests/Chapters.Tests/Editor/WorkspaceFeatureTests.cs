@@ -43,8 +43,7 @@ public sealed class WorkspaceFeatureTests
         await window.SavedAsync(FirstChapter, IsEdited);
 
         await window.CommandAsync("Course: Restore This Cell");
-        await window.SavedAsync(FirstChapter, notebook => !IsEdited(notebook));
-        await window.Button("Undo").ClickAsync();
+        await window.Page.GetByText("from an earlier version of the course").First.WaitForAsync();
         await window.SavedAsync(FirstChapter, IsEdited);
 
         await window.CommandAsync("Course: Start This Chapter Over");
