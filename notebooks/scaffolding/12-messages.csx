@@ -51,6 +51,7 @@ void AddWarehouse(Simulation sim, HashSet<object> parcels) =>
         await app.Delay(10.Milliseconds);
         parcels.Add(message.Body);
         app.Note("ships the book");
+        await app.Delay(5.Milliseconds);
         app.Send("Queue", new Acknowledge(message.Number));
     }));
 

@@ -330,7 +330,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
     {
         await chapter.RunCellsAsync("limited-chart");
 
-        var shown = await chapter.MoveAsync(("Limit", "20 queries"));
+        var shown = await chapter.MoveAsync(("Limit", "20 in flight"));
 
         Assert.Contains("A timeout frees its slot", shown.Text);
     }

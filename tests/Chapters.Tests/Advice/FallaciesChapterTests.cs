@@ -203,7 +203,7 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     [InlineData("Compress with gzip")]
     public async Task Egress_WithAnotherSingleChange_StaysAboveATenth(string change)
     {
-        await chapter.RunCellsAsync("rename", "send-less", "egress");
+        await chapter.RunCellsAsync("rename", "egress");
 
         Assert.False((await chapter.MoveAsync((change, "on"))).IsGoalMet);
     }
@@ -270,7 +270,7 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
     [Trait("Runs", "InFull")]
     public async Task ProductList_CompressedWhole_IsSeveralTimesLargerThanTheFieldsShown()
     {
-        await chapter.RunCellsAsync("rename", "send-less");
+        await chapter.RunCellsAsync("rename", "egress");
 
         Assert.Equal("True", await chapter.RunAsync("TransportCost.Compress(wholeEntities).Length > 2 * shownFields.Length"));
     }

@@ -34,7 +34,7 @@ public sealed class ServiceRoundTests(
     [Theory]
     [InlineData("The bestseller: 40% of the views", false)]
     [InlineData("Nine popular books: 20% of the views", false)]
-    [InlineData("200 rarely viewed books: 40% of the views", true)]
+    [InlineData("200 ordinary books: 40% of the views", true)]
     public async Task ClearedKeys_HurtOnlyIfTheyAreMany(string group, bool isWon)
     {
         await caches.RunCellsAsync("cold-settings", "draw-flush", "clear-attack");

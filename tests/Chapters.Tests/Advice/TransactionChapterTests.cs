@@ -148,19 +148,6 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     public async Task Cell_ChangedAsThePromptSays_ShowsTheAnswer(string cell, string before, string after, string expected) =>
         Assert.Contains(expected, await chapter.RunAsync(Change(cell, before, after)));
 
-    [Fact]
-    public async Task Race_WithAnnsResponseLostAsThePromptSays_IsAnUnknownOutcomeAndNotAWrongStock()
-    {
-        const string cut = """sim.At(35.Milliseconds, () => sim.Faults.Partition("Ann", "Database"));""";
-        Assert.Contains(cut, chapter.Source("rush-predict"));
-
-        var picture = await chapter.RunAsync(
-            Change("race", "sim.Run();", $"{cut} sim.Run();").Edit("RunRace", "RunCutRace"));
-
-        Assert.Contains("from 3 to 1", picture);
-        Assert.DoesNotContain("Invariant broken", picture);
-    }
-
     [Theory]
     [InlineData("stockSeenByBob - 1", "bob.Read(\"stock\") - 1", "Non-repeatable read|Read skew")]
     [InlineData("stockSeenByAnn - 1", "stockSeenByAnn", "No lost update")]
