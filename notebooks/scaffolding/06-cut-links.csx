@@ -1,7 +1,8 @@
 void FailOverToWest(Simulation sim)
 {
     const string Lamp = "Ann's lamp", Empty = "no orders";
-    var (onEast1, onEast2, onWest, hasWestTakenOver) = (Empty, Empty, Empty, false);
+    var (onEast1, onEast2, onWest) = (Empty, Empty, Empty);
+    var (isEast1Silent, hasWestTakenOver) = (false, false);
     NodeState Describe(string held, bool isPrimary) =>
         NodeState.Replica(held) with { Role = isPrimary ? "primary" : "follower" };
 
@@ -30,7 +31,8 @@ void FailOverToWest(Simulation sim)
         db.OnStart(async () =>
         {
             await db.Delay(100.Milliseconds);
-            if (await TryAsk(db, "East 1", "alive?") is not null)
+            isEast1Silent = await TryAsk(db, "East 1", "alive?") is null;
+            if (!isEast1Silent)
                 return;
             if (await TryAsk(db, "East 2", "your log?") == Lamp)
                 onWest = Lamp;
@@ -41,6 +43,7 @@ void FailOverToWest(Simulation sim)
     });
     sim.Never("the new primary lacks a confirmed order",
         () => ann.Result == "sees “Confirmed”" && hasWestTakenOver && onWest != Lamp);
+    sim.Eventually("West replaces a silent primary", () => hasWestTakenOver || !isEast1Silent);
     sim.RunFor(10.Seconds);
 }
 

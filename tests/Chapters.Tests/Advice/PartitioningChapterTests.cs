@@ -166,22 +166,13 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
         int.Parse((await chapter.RunAsync($"Enumerable.Range(0, 100).Count(seed => IsBalanced({nodes}, {vnodes}, seed))"))!) >= 90);
 
     [Theory]
-    [InlineData("""start.Add("fir")""", true)]
-    [InlineData("""start.Remove("oak").Add("oak", weight: 2)""", false)]
-    [InlineData("""start.Remove("oak").Add("oak", weight: 0.5)""", false)]
-    [InlineData("""start.Remove("cedar")""", false)]
-    [InlineData("""start.Remove("cedar").Add("elm")""", true)]
-    [InlineData("start", false)]
-    [InlineData("ConsistentHashRing.Of(nodes, new() { Hash = KeyHash.XxHash3(1) })", true)]
-    public async Task DrawMoves_OfARing_SaysThatEveryNodeGivesUpKeysOnlyIfItDoes(string after, bool allGive)
-    {
-        var text = await chapter.RunAsync($"""
-            var start = ConsistentHashRing.Of(nodes);
-            DrawMoves("t", start, {after}).AltText
-            """);
-
-        Assert.Equal(allGive, text!.Contains("every node gives up", StringComparison.Ordinal));
-    }
+    [InlineData(1, "fir takes keys from 1 of 4 nodes. Arcs to hand over: 1. Points: 5.")]
+    [InlineData(300, "fir takes keys from 4 of 4 nodes")]
+    public async Task DrawGrowth_CountsTheNodesThatGiveUpKeys(int vnodes, string expected) =>
+        Assert.Contains(expected, await chapter.RunAsync($$"""
+            var start = ConsistentHashRing.Of(nodes, new() { VirtualNodes = {{vnodes}} });
+            DrawGrowth(start, start.Add("fir")).AltText
+            """));
 
     [Theory]
     [InlineData("KeyHash.XxHash3(1).Of(key)", "only 20% have to", true)]

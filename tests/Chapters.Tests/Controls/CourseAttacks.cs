@@ -224,6 +224,7 @@ internal static class CourseAttacks
                     """),
             ],
             AnswersNobody = [new("cut-attack", "onEast1 = Lamp;", $"await db.{Forever};")],
+            Fixes = [new("cut-attack", "await await Task.WhenAny", "await Task.WhenAll")],
         };
     }
 
