@@ -71,6 +71,20 @@ void ShowOutcome(ControlPanel ui, Simulation sim, OutcomeKind ifFresh)
 
 Story[] noonStories =
 [
+    new Story("*Ann sees 20 EUR", "Bob's fill overwrites the new price, so Ann sees 20 EUR")
+        .Then("Server holds 25 EUR")
+        .Then("Server holds 20 EUR"),
+    new Story("*Ann sees 20 EUR", "Bob's fill lands after Maya's removal, so Ann sees 20 EUR")
+        .Then("Server → Maya: OK", "Maya has nothing to remove, because the cache is empty.")
+        .Then("Database → Server: 20 EUR", "Bob's query returns, and fills in the old price.")
+        .Then("Server holds 20 EUR")
+        .Harm("Server → Ann: 20 EUR", "Ann hits the cache, because nothing has removed 20 EUR."),
+    new Story("*Ann sees 25 EUR", "Maya removes the cached price, so Ann sees 25 EUR")
+        .Then("Database → Server: 20 EUR", "Bob's query fills the cache.")
+        .Then("Server holds 20 EUR")
+        .Then("Server holds nothing")
+        .Then("Server → Maya: OK", "Maya has removed 20 EUR.")
+        .Then("Database → Server: 25 EUR", "Ann misses the cache, so she loads the new price."),
     new Story("*Ann sees 25 EUR", "The stale price lands under the old key, so Ann sees 25 EUR")
         .Then("Server → Maya: OK", "New requests now use dune:v2.")
         .Then("Database → Server: 20 EUR", "Bob fills dune:v1, the key that he started with.")

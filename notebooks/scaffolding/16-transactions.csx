@@ -24,8 +24,8 @@ Func<Diagram> ScheduleCheckouts(ControlPanel ui, Isolation level)
 
     var isRight = db["stock"] == Copies - sales;
     ui.Outcome(isRight ? "right" : "wrong", isRight ? OutcomeKind.Safe : OutcomeKind.Harm);
-    var task = isRight ? "Make the stock go up, although every customer buys a copy."
-        : "The stock is wrong now. Can you make it go up, from 1 to 2?";
+    var task = isRight ? "Make one checkout raise the stock, from 1 back to 2."
+        : "The stock is wrong now, but can you raise it, from 1 back to 2?";
     ui.AttackGoal(task, hasRisen,
         success: $"{sales} copies are sold, and the stock says {db["stock"]}.");
     return () => TransactionTimeline.Of(db);

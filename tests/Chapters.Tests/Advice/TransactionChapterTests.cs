@@ -154,8 +154,7 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     public async Task TwoOrders_EditedSoThatNoSaleIsLost_ReportNoOverwrite(string before, string after, string title)
     {
         var text = await chapter.RunAsync(
-            Change("lost-run", before, after).Edit("RunTwoOrders", "RunEditedOrders")
-                + "\nTransactionTimeline.Of(RunEditedOrders(Isolation.ReadCommitted))");
+            Change("lost-run", before, after).Edit("RunTwoOrders", "RunEditedOrders"));
 
         Assert.Matches($"^({title}) at read committed", text);
         Assert.DoesNotContain("overwrites", text);

@@ -1,5 +1,6 @@
 using System.Text.Json.Nodes;
 using Chapters.Tests.Controls;
+using Fundamentals.Notebooks.Controls;
 using Fundamentals.Notebooks.Documents;
 using Microsoft.Playwright;
 
@@ -64,6 +65,33 @@ public sealed class AttackInEditorTests
         await window.TrustAsync(direction: -1, waitsForFolding: false);
 
         await AttackedQuorum.WinAndWatchAsync(window.Text.Locator("control-panel"));
+    }
+
+    [Theory]
+    [InlineData("12-messages.ipynb", 4)]
+    [InlineData("15-caches.ipynb", 4)]
+    [InlineData("16-transactions.ipynb", 3)]
+    public async Task Rounds_OfAChapter_CanEachBeWon(string chapter, int count)
+    {
+        var rounds = (
+            from cell in Book.Load(chapter).Cells.TakeWhile(cell => cell.Id != "deeper")
+            from state in cell.Bundles().Select(ControlBundle.StateOf)
+            let goal = (string?)(state?["goal"]?["text"] ?? state?["attack"]?["board"]?["goal"])
+            where goal is not null
+            select (Cell: cell, Goal: goal)).ToList();
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        var window = await server.OpenAsync(chapter);
+        await window.TrustAsync();
+
+        foreach (var (cell, goal) in rounds)
+        {
+            var found = await window.ScrollToAsync(window.Text.Locator("control-panel", new() { HasText = goal }));
+            await found.EvaluateAsync("(panel, id) => panel.dataset.round = id", cell.Id);
+            Assert.True(await PlayedRound.TryToWinAsync(window.Text.Locator($"[data-round={cell.Id}]"), cell));
+        }
+
+        Assert.Equal(count, rounds.Count);
     }
 
     private static async Task WriteNotebookAsync(string path, string game)

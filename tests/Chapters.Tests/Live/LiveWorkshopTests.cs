@@ -1,6 +1,5 @@
-using System.Text.Json;
-using System.Text.Json.Nodes;
 using System.Text.RegularExpressions;
+using Chapters.Tests.Controls;
 using Chapters.Tests.Pages;
 using Chapters.Tests.Pages.Presenter;
 using Fundamentals.Notebooks.Documents;
@@ -80,7 +79,7 @@ public sealed partial class LiveWorkshopTests(LiveEngine engine)
             if (key == UnplannedCell)
                 continue;
             await CheckAsync(key);
-            if (played.Add(key) && await TryToWinAsync(panel, cells.Single(cell => cell.Id == key)))
+            if (played.Add(key) && await PlayedRound.TryToWinAsync(panel, cells.Single(cell => cell.Id == key)))
                 await CheckAsync($"{key}, won,");
         }
 
@@ -119,7 +118,7 @@ public sealed partial class LiveWorkshopTests(LiveEngine engine)
         await Expect(page.Locator(".right:visible")).ToBeVisibleAsync();
         await Expect(panel).ToBeHiddenAsync();
         await page.Keyboard.PressAsync("PageUp");
-        await ShowMe(panel).ClickAsync();
+        await PlayedRound.ShowMe(panel).ClickAsync();
         await panel.Locator("[data-tone=win]").WaitForAsync();
         await open.NextAsync();
         await Expect(panel.GetByAltText("A canceled order holds the book").First).ToBeVisibleAsync();
@@ -159,49 +158,6 @@ public sealed partial class LiveWorkshopTests(LiveEngine engine)
         await open.GoAsync($"{open.Page.Url}?present=1");
         await open.AtAsync("1.0");
         return open;
-    }
-
-    private static ILocator ShowMe(ILocator panel) =>
-        panel.GetByRole(AriaRole.Button, new() { Name = "Show me", Exact = true });
-
-    /// <summary>Says whether there was anything to win.</summary>
-    private static async Task<bool> TryToWinAsync(ILocator panel, Cell cell)
-    {
-        if (cell.Metadata["goal"] is JsonObject goal)
-        {
-            foreach (var (name, label) in goal)
-                await SetAsync(panel, name, $"{label}");
-            await panel.Locator(".verdict.met").WaitForAsync();
-            return true;
-        }
-
-        if (await ShowMe(panel).CountAsync() == 0)
-            return false;
-        await ShowMe(panel).ClickAsync();
-        await panel.Locator("[data-tone=win]").WaitForAsync();
-        return true;
-    }
-
-    private static async Task SetAsync(ILocator panel, string name, string label)
-    {
-        var input = JsonElement.Parse((await panel.GetAttributeAsync("data-state"))!).GetProperty("inputs")
-            .EnumerateArray().Single(each => each.GetProperty("name").GetString() == name);
-        var position = input.GetProperty("options").Deserialize<List<string>>()!.IndexOf(label);
-        var field = panel.GetByLabel(name, new() { Exact = true });
-        if (input.GetProperty("kind").GetString() == "toggle")
-            await field.SetCheckedAsync(position == 1);
-        else if (input.GetProperty("kind").GetString() == "order")
-            await ClickStepsAsync(field, label.Split(" → "));
-        else if (await field.GetAttributeAsync("role") == "radiogroup")
-            await field.GetByRole(AriaRole.Radio).Nth(position).CheckAsync();
-        else
-            await field.FillAsync($"{position}");
-    }
-
-    private static async Task ClickStepsAsync(ILocator field, string[] steps)
-    {
-        foreach (var step in steps)
-            await field.GetByRole(AriaRole.Button, new() { Name = step, Exact = true }).ClickAsync();
     }
 
     [GeneratedRegex(@"\d\d-[\w-]+\.ipynb", RegexOptions.NonBacktracking)]
