@@ -39,7 +39,7 @@ public sealed class EngineLifetimeTests(LiveBook book) : IAsyncDisposable
     public async Task Notebook_WithSetupControlsAndMutations_RunsUnaskedOnlyAsTheCoursesChapter(string name, bool runs)
     {
         using var folder = new TemporaryFolder();
-        File.Copy(Book.PathOf($"{Chapter}.ipynb"), folder[$"{name}.ipynb"]);
+        Book.Load($"{Chapter}.ipynb").Save(folder[$"{name}.ipynb"]);
         folder.Write("setup.csx", "");
         folder.Write("engine/worker.js", "");
         var run = new BookRun(folder.Path, new PlainRunReport(TextWriter.Null), TextWriter.Null, TextWriter.Null)
