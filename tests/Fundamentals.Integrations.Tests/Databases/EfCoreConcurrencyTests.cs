@@ -25,7 +25,7 @@ public sealed partial class EfCoreConcurrencyTests : IDisposable
             (id, _) => id == RelationalEventId.CommandExecuting,
             data => _commands.Add(((CommandEventData)data).Command.CommandText)).Options;
         (_db, _rival) = (new(options), new(options));
-        _db.Database.ExecuteSqlRaw(Between(Cell("sale-results"), "CREATE TABLE", ";"));
+        _db.Database.ExecuteSqlRaw(Between(Read("notebooks/scaffolding/16-sale.csx"), "CREATE TABLE", ";"));
         _db.Database.ExecuteSqlRaw("INSERT INTO Books VALUES (1, 10, 1)");
         _db.Database.ExecuteSqlRaw("CREATE TABLE Orders (Id TEXT PRIMARY KEY, BookId INTEGER)");
     }
