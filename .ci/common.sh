@@ -12,7 +12,6 @@ declare -A classes=(
     [book]='Chapters.Tests.Pages.* Chapters.Tests.Playground.* Chapters.Tests.Review.*'
     [browser]='Chapters.Tests.Live.*'
     [saved-work]='Chapters.Tests.SavedWork.*'
-    [dotnet11]='Chapters.Tests.DotNet11.*'
     [editor]='Chapters.Tests.Editor.*'
     [labs]='Chapters.Tests.Lab* Fundamentals.Labs.Tests.*'
     [oldest-sdk]='Chapters.Tests.OldestSdk.*'

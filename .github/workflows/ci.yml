@@ -34,13 +34,13 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
         # In every workflow, the SDK gets its own folder. Otherwise global.json would pick the runner's oldest one.
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
         if: matrix.parts == 'quick' || matrix.parts == 'editor'
       - run: .ci/run ${{ matrix.parts }}
@@ -53,7 +53,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - run: >-

@@ -27,7 +27,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [libraries, notebooks, book, browser, editor, labs, saved-work, packages, shop, dotnet11, oldest-sdk]
+        part: [libraries, notebooks, book, browser, editor, labs, saved-work, packages, shop, oldest-sdk]
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
@@ -37,14 +37,14 @@ jobs:
           fetch-depth: ${{ matrix.part == 'saved-work' && '0' || '1' }}
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: ${{ matrix.part == 'oldest-sdk' && '11.0.100' || '11.0.x' }}
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
-        if: matrix.part == 'packages' || matrix.part == 'editor' || matrix.part == 'oldest-sdk'
+        if: matrix.part == 'packages' || matrix.part == 'editor'
       - run: .ci/full ${{ matrix.part }}
 
   # A failure here alone means that VS Code has changed, or that its latest package doesn't install.
@@ -55,12 +55,12 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       - uses: mamba-org/setup-micromamba@v3
       - run: .ci/full editor
         env:
@@ -74,7 +74,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - run: |

@@ -34,7 +34,7 @@ jobs:
           path: Zoë O'Brien
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - if: runner.os == 'Linux'
@@ -70,7 +70,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - run: dotnet run --project src/Fundamentals.Cli -c Release -- init
@@ -102,7 +102,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - run: dotnet build -c Release

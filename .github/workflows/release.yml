@@ -23,7 +23,7 @@ jobs:
       - uses: actions/checkout@v5
       - uses: actions/setup-dotnet@v5
         with:
-          dotnet-version: 10.0.x
+          dotnet-version: 11.0.x
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - name: Check that the tag matches the version

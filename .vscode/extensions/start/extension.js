@@ -72,7 +72,7 @@ var WRITE_COPY = ["artifacts/bin/Fundamentals.Cli/Fundamentals.Cli.dll", "init",
 var DOWNLOAD_ERROR = /\bNU(1101|1102|1301)\b/;
 var MissingSdkError = class extends Error {
   constructor() {
-    super("The course needs the .NET 10 SDK, which wasn't found. Install it, then choose Try Again. If it's in a folder of your own, add that folder to the PATH, quit VS Code and start it again.");
+    super("The course needs the .NET 11 SDK, which wasn't found. Install it, then choose Try Again. If it's in a folder of your own, add that folder to the PATH, quit VS Code and start it again.");
   }
 };
 async function buildCourse(build) {
@@ -155,7 +155,7 @@ function findDotnetPrograms(variables = process.env) {
 
 // vscode/starter/starting.ts
 var COURSE_EXTENSION = "fundamentals.course";
-var SDK_PAGE = "https://dotnet.microsoft.com/download/dotnet/10.0";
+var SDK_PAGE = "https://dotnet.microsoft.com/download/dotnet/11.0";
 var GET_SDK = "Get the SDK";
 var TRY_AGAIN = "Try Again";
 var SHOW_LOG = "Show Log";

@@ -37,9 +37,8 @@ internal sealed partial record GlossaryEntry(
             [.. notebooks.Distinct(StringComparer.Ordinal)]);
     }
 
-    // Before .NET 10.0.4, a lazy loop inside an optional group can miss a match, so this uses an alternation.
     [GeneratedRegex(
-        @"^( \(also (?<aliases>.+?)\): |: )(?<definition>.+?)( See (chapter|challenge|lab) [0-9].*)?$",
+        @"^( \(also (?<aliases>.+?)\))?: (?<definition>.+?)( See (chapter|challenge|lab) [0-9].*)?$",
         RegexOptions.ExplicitCapture,
         matchTimeoutMilliseconds: 60_000)]
     private static partial Regex AfterTerm();

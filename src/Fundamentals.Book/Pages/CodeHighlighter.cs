@@ -107,9 +107,10 @@ internal sealed class CodeHighlighter(RenderCache? cache = null) : IDisposable
         using var stop = new CancellationTokenSource();
         var start = Environment.CpuUsage.TotalTime;
         var work = Task.Run(() => Classifier.GetClassifiedSpansAsync(document, part, stop.Token));
-        while (await Task.WhenAny(work, Task.Delay(Pause)) != work)
+        while (!work.IsCompleted)
         {
-            if (Environment.CpuUsage.TotalTime - start <= Limit)
+            await ((Task)work).WaitAsync(Pause).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+            if (work.IsCompleted || Environment.CpuUsage.TotalTime - start <= Limit)
                 continue;
             // Not waited for: where it does not look at the token, it goes on until the program ends.
             await stop.CancelAsync();

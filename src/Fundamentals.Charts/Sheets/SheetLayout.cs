@@ -263,7 +263,6 @@ internal sealed class SheetLayout
 
     private double Y(double pixels) => Round(1 - (pixels / _height));
 
-    // Math.Round with a number of digits settles ties differently in .NET 10 and 11.
     private static double Round(double place) => Math.Round(place * 10_000) / 10_000;
 
     /// <summary>A fault or threshold, whose name's top is <paramref name="Rise"/> pixels above the panels.</summary>

@@ -9,7 +9,7 @@ namespace Fundamentals.Kernel.Requests;
 /// <summary>Who the kernel is: <c>kernel_info_request</c> and <c>connect_request</c>.</summary>
 internal sealed class KernelInfoRequests(ConnectionFile connection)
 {
-    private const string LanguageVersion = "14.0";
+    private const string LanguageVersion = "15.0";
 
     private static readonly string Version =
         typeof(KernelInfoRequests).Assembly.GetCustomAttribute<AssemblyInformationalVersionAttribute>()?.InformationalVersion.Split('+')[0] ?? "0";

@@ -93,7 +93,8 @@ internal sealed class WidgetPanel(CommRequests comms, string id, JsonObject firs
         using var outputs = new OutputPublisher(request, executionCount: 0);
         var started = Stopwatch.GetTimestamp();
         var moving = comms.MoveAsync(id, positions, comms.WatchForInterrupt());
-        if (await Task.WhenAny(moving, Task.Delay(Slow)) != moving)
+        await ((Task)moving).WaitAsync(Slow).ConfigureAwait(ConfigureAwaitOptions.SuppressThrowing);
+        if (!moving.IsCompleted)
             outputs.Emit(new DisplayOutput(Caption(Running), CaptionId, IsUpdate: true));
         if (await moving is not { } result)
         {

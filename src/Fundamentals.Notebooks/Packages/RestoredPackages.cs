@@ -25,7 +25,7 @@ internal sealed record RestoredPackages(
     {
         var folders = assets["packageFolders"]!.AsObject().Select(folder => folder.Key).ToList();
         var libraries = assets["libraries"]!.AsObject();
-        // The target of this machine, such as net10.0/linux-x64, comes beside that of all machines.
+        // The target of this machine, such as net11.0/linux-x64, comes beside that of all machines.
         var target = assets["targets"]!.AsObject().MaxBy(entry => entry.Key.Length).Value!.AsObject();
         var versions = new Dictionary<string, string>(StringComparer.OrdinalIgnoreCase);
         List<(string Kind, string File)> files = [];

@@ -9,6 +9,7 @@ var builder = WebApplication.CreateBuilder(args);
 var services = builder.Services;
 
 services.AddProblemDetails();
+services.AddValidation();
 services.Configure<RouteHandlerOptions>(options => options.ThrowOnBadRequest = false);
 services.AddSingleton(TimeProvider.System);
 services.AddDatabases(builder.Configuration);
@@ -46,8 +47,8 @@ var app = builder.Build();
 app.UseExceptionHandler();
 app.UseStatusCodePages();
 app.MapCatalog();
-app.WithValidation().MapOrders();
-app.WithValidation().MapAdmin();
+app.MapOrders();
+app.MapAdmin();
 if (app.Environment.IsDevelopment())
     app.MapStandIns();
 

@@ -121,7 +121,7 @@ public sealed class LiveControlTests(LiveEngine engine)
             """);
         var page = await context.NewPageAsync();
         await page.GotoAsync(new Uri(book, "04-consistency-models.html").AbsoluteUri);
-        await page.Locator(".cell .edit").First.WaitForAsync();
+        await page.Locator(".cell .edit").First.WaitForAsync(new() { State = WaitForSelectorState.Attached });
         if (isEdited)
         {
             await page.EvaluateAsync("""

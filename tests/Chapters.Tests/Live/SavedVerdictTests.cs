@@ -29,7 +29,6 @@ public sealed class SavedVerdictTests(LiveEngine engine)
         var key = await SolveAsync(open, chapter, exercise);
 
         await open.ReopenAsync();
-        await open.UnfoldAsync(); // A folded section draws its pictures when it opens.
 
         await Expect(open.Outputs(key)).ToContainTextAsync("✔ Solved:");
         await Expect(open.Outputs(key).Locator("img").First).ToBeAttachedAsync();

@@ -42,7 +42,7 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
     [Theory]
     [InlineData(".Labs", "", "Microsoft.Garnet", "Npgsql")]
     [InlineData(".Cli", "", "NetMQ", "Microsoft.Garnet", "Markdig", "CodeMirror", "plotly.js")]
-    [InlineData(".Cli", "tools/net10.0/any/course/book/live/", "Mono.browser-wasm", "SQLite's WebAssembly", "Microsoft.CodeAnalysis.CSharp")]
+    [InlineData(".Cli", "tools/net11.0/any/course/book/live/", "Mono.browser-wasm", "SQLite's WebAssembly", "Microsoft.CodeAnalysis.CSharp")]
     public async Task Notices_NameWhatIsBundled(string suffix, string folder, params string[] names)
     {
         await tool.ReadyAsync();
@@ -139,7 +139,7 @@ public sealed class PackageTests(InstalledTool tool) : IDisposable
         _folder.Write("Mine.csproj", $"""
             <Project Sdk="Microsoft.NET.Sdk">
               <PropertyGroup>
-                <TargetFramework>net10.0</TargetFramework>
+                <TargetFramework>net11.0</TargetFramework>
                 <OutputType>Exe</OutputType>
                 <ImplicitUsings>enable</ImplicitUsings>
                 <TreatWarningsAsErrors>true</TreatWarningsAsErrors>

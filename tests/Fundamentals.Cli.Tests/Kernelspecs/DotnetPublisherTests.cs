@@ -15,7 +15,7 @@ public sealed class DotnetPublisherTests : IDisposable
         _folder.Write("Directory.Packages.props", "<Project />");
         _folder.Write("Broken.cs", "class {");
         var project = _folder.Write("Broken.csproj", """
-            <Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net10.0</TargetFramework></PropertyGroup></Project>
+            <Project Sdk="Microsoft.NET.Sdk"><PropertyGroup><TargetFramework>net11.0</TargetFramework></PropertyGroup></Project>
             """);
 
         var error = await Assert.ThrowsAsync<UserException>(() =>

@@ -61,7 +61,7 @@ class NotebookTests(unittest.TestCase):
             input="\n".join(lines), capture_output=True, text=True, timeout=TIMEOUT,
         )
         self.assertEqual(run.returncode, 0, run.stderr)
-        for expected in ("C# 14", "Out[2]: 21\n", "written\n", "Out[5]: 22\n"):
+        for expected in ("C# 15", "Out[2]: 21\n", "written\n", "Out[5]: 22\n"):
             self.assertIn(expected, run.stdout)
         self.assertIn("thrown", run.stdout + run.stderr)
 

@@ -50,7 +50,7 @@ public sealed class PackageTests : IDisposable
     [Trait("Runs", "InFull")]
     public async Task SharedFramework_AskedForByNameSdkOrPackage_BringsItsTypes(string code)
     {
-        Pack("Website", "1.0.0", "public static class Website { }", frameworks: "<frameworkReferences><group targetFramework=\"net10.0\"><frameworkReference name=\"Microsoft.AspNetCore.App\" /></group></frameworkReferences>");
+        Pack("Website", "1.0.0", "public static class Website { }", frameworks: "<frameworkReferences><group targetFramework=\"net11.0\"><frameworkReference name=\"Microsoft.AspNetCore.App\" /></group></frameworkReferences>");
         await _session.ValueAsync(code);
         Assert.Equal("/a", await _session.ValueAsync("new DefaultHttpContext { Request = { Path = \"/a\" } }.Request.Path.Value"));
     }
@@ -158,7 +158,7 @@ public sealed class PackageTests : IDisposable
     {
         Pack(
             "Told", "1.0.0", "public static class Told { public static int Twice(int n) => 2 * n; }",
-            file: ("lib/net10.0/Told.xml", System.Text.Encoding.UTF8.GetBytes("<doc><members><member name=\"M:Told.Twice(System.Int32)\"><summary>Doubles.</summary><param name=\"n\">What.</param></member></members></doc>")));
+            file: ("lib/net11.0/Told.xml", System.Text.Encoding.UTF8.GetBytes("<doc><members><member name=\"M:Told.Twice(System.Int32)\"><summary>Doubles.</summary><param name=\"n\">What.</param></member></members></doc>")));
         await _session.ValueAsync("#r \"nuget: Told\"");
 
         Assert.Equal("int Told.Twice(int n)\n\nDoubles.", await InspectAsync("Told.Twice", 7));
@@ -215,8 +215,8 @@ public sealed class PackageTests : IDisposable
     {
         using var package = new ZipArchive(File.Create(_folder.Write($"feed/{name}.{version}.nupkg", "")), ZipArchiveMode.Create);
         using (var nuspec = new StreamWriter(package.CreateEntry(name + ".nuspec").Open()))
-            nuspec.Write($"<package><metadata><id>{name}</id><version>{version}</version><authors>test</authors><description>test</description><dependencies><group targetFramework=\"net10.0\">{dependencies}</group></dependencies>{frameworks}</metadata></package>");
-        foreach (var (path, content) in new[] { ($"lib/net10.0/{name}.dll", Compiled.GetOrAdd(code, _ => Compile(name, code))), file ?? ("readme", []) })
+            nuspec.Write($"<package><metadata><id>{name}</id><version>{version}</version><authors>test</authors><description>test</description><dependencies><group targetFramework=\"net11.0\">{dependencies}</group></dependencies>{frameworks}</metadata></package>");
+        foreach (var (path, content) in new[] { ($"lib/net11.0/{name}.dll", Compiled.GetOrAdd(code, _ => Compile(name, code))), file ?? ("readme", []) })
         {
             using var entry = package.CreateEntry(path).Open();
             entry.Write(content);

@@ -8,8 +8,8 @@ import type { SavedResult } from "../data/store";
 import { nameOf } from "../page/progress";
 import type { Session } from "./session";
 
-/** Enough for a verdict with a diagram. */
-const MAX_SAVED_CHARACTERS = 40_000;
+/** Enough for a verdict with a timeline and a map. */
+const MAX_SAVED_CHARACTERS = 100_000;
 const TRUNCATED = '<pre class="stream">Some output was too long to save. Run the cell to see it.</pre>';
 const VERDICT = '[role="status"]';
 

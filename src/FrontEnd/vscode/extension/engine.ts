@@ -14,7 +14,7 @@ import type { OutputMessage } from "./outputs";
 
 /** How long the engine gets to stop a lab's servers before it's killed. */
 const GRACE_MS = 5000;
-const NEEDS_SDK = "Install the .NET 10 SDK from https://dot.net, restart VS Code, and run `fundamentals code` in its terminal.";
+const NEEDS_SDK = "Install the .NET 11 SDK from https://dot.net, restart VS Code, and run `fundamentals code` in its terminal.";
 
 export interface EngineOptions {
   dotnet: string;

@@ -24,7 +24,7 @@ export interface Build {
 /** There is no SDK, or only one that is older than global.json allows. */
 export class MissingSdkError extends Error {
   constructor() {
-    super("The course needs the .NET 10 SDK, which wasn't found. Install it, then choose Try Again. "
+    super("The course needs the .NET 11 SDK, which wasn't found. Install it, then choose Try Again. "
       + "If it's in a folder of your own, add that folder to the PATH, quit VS Code and start it again.");
   }
 }

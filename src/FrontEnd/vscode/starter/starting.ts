@@ -8,7 +8,7 @@ import { findDotnetPrograms } from "./sdk";
 
 export const COURSE_EXTENSION = "fundamentals.course";
 
-const SDK_PAGE = "https://dotnet.microsoft.com/download/dotnet/10.0";
+const SDK_PAGE = "https://dotnet.microsoft.com/download/dotnet/11.0";
 const GET_SDK = "Get the SDK";
 const TRY_AGAIN = "Try Again";
 const SHOW_LOG = "Show Log";

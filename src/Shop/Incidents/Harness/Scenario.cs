@@ -1,5 +1,3 @@
-using System.Reflection;
-
 namespace Incidents.Harness;
 
 /// <summary>Runs a test's scenario. It gets a thread of its own, because it waits for the pool to be idle.</summary>
@@ -7,14 +5,6 @@ internal static class Scenario
 {
     private const string Undecided = "NOT SOLVED YET: SQLite can't tell whether this fix is right.";
     private const string TryPostgres = "Run it on PostgreSQL to find out: dotnet test -e Database=Postgres";
-
-    // An upgrade keeps an edited Program.cs, and the course's released ones make this call.
-    private const string ReplaceAddValidation = """
-        Your shop calls services.AddValidation(), whose generated code runs only on .NET 10.
-        Either install .NET 10, or delete that call from Shop/Program.cs and map these endpoints like this:
-            app.WithValidation().MapOrders();
-            app.WithValidation().MapAdmin();
-        """;
 
     /// <param name="hasSeparateReplica">Whether the replica lags, as it does in most incidents.</param>
     public static Task Run(Action<World> scenario, bool hasSeparateReplica = true) => RunAll(
@@ -54,17 +44,9 @@ internal static class Scenario
             // The harness's stack trace would only bury the story.
             Assert.Fail(failure.Message);
         }
-        catch (Exception error) when (LacksValidationTypes(error.GetBaseException()))
-        {
-            Assert.Fail(ReplaceAddValidation);
-        }
 
         Assert.SkipWhen(doubt is not null, $"{Undecided} {doubt} {TryPostgres}");
     }
-
-    private static bool LacksValidationTypes(Exception error) =>
-        error is TypeLoadException or ReflectionTypeLoadException
-        && error.Message.Contains("Microsoft.Extensions.Validation", StringComparison.Ordinal);
 
     private static (bool WasTrapped, string? Doubt) RunOnce(Action<World> scenario, int trapAt, bool hasSeparateReplica)
     {
