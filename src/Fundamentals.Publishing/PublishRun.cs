@@ -25,9 +25,12 @@ internal sealed class PublishRun(string folder, Artist artist, IRunReport report
         var failures = await Executions.ForEachAsync(
             selection.Documents, folder, report, execution => PublishAsync(execution, cancellationToken), cancellationToken, RunsInTheBook);
         foreach (var line in failures.OfType<string>())
-            await error.WriteLineAsync(TerminalText.Lines(line));
+            await error.WriteLineAsync(TerminalText.Lines(line), CancellationToken.None);
         var failed = failures.Count(line => line is not null);
-        await output.WriteLineAsync(failed == 0 ? $"Published: {failures.Count}." : $"Published: {failures.Count - failed} of {failures.Count}. The others are as they were.");
+        var summary = failed == 0
+            ? $"Published: {failures.Count}."
+            : $"Published: {failures.Count - failed} of {failures.Count}. The others are as they were.";
+        await output.WriteLineAsync(summary, CancellationToken.None);
         return failed == 0 ? ExitCodes.Success : ExitCodes.CellFailed;
 
         bool RunsInTheBook(NotebookDocument notebook) =>

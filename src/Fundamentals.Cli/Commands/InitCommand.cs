@@ -112,7 +112,7 @@ internal static class InitCommand
         }
 
         foreach (var warning in report.Warnings)
-            await Console.Error.WriteLineAsync(TerminalText.Line($"warning: {warning}"));
+            await Console.Error.WriteLineAsync(TerminalText.Line($"warning: {warning}"), CancellationToken.None);
         return report;
     }
 

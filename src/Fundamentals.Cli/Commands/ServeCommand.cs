@@ -67,15 +67,15 @@ internal static class ServeCommand
             return await building;
 
         var serving = server.ServeAsync(book.Folder, cancellationToken, isDraft ? draft : null);
-        await Console.Out.WriteLineAsync($"Open: {server.Address}");
+        Console.WriteLine($"Open: {server.Address}");
         if (isDraft)
-            await Console.Out.WriteLineAsync("You can start reading now, while the rest is being built.");
-        await Console.Out.WriteLineAsync("Press Ctrl-C to stop the server.");
+            Console.WriteLine("You can start reading now, while the rest is being built.");
+        Console.WriteLine("Press Ctrl-C to stop the server.");
         var exitCode = await building;
         if (exitCode == ExitCodes.Stopped)
             return exitCode;
         if (isDraft)
-            await Console.Out.WriteLineAsync(Outcome(exitCode, server.Address));
+            Console.WriteLine(Outcome(exitCode, server.Address));
         await serving;
         return exitCode;
     }

@@ -93,8 +93,8 @@ internal sealed class BookRun(string folder, IRunReport report, TextWriter outpu
         BookAssets.CopyEngine(plan);
         Edition.Write(plan);
         foreach (var line in _warnings.Concat(_failures))
-            await error.WriteLineAsync(TerminalText.Lines(line));
-        await output.WriteLineAsync($"Open: {plan.FullPath(BookPlan.IndexFile)}");
+            await error.WriteLineAsync(TerminalText.Lines(line), CancellationToken.None);
+        await output.WriteLineAsync($"Open: {plan.FullPath(BookPlan.IndexFile)}", CancellationToken.None);
         return _failures.Count == 0 ? ExitCodes.Success : ExitCodes.CellFailed;
     }
 

@@ -44,9 +44,10 @@ internal sealed class VerifyRun(string folder, IRunReport report, TextWriter out
             return Task.FromResult(found);
         }, cancellationToken);
         foreach (var line in findings.SelectMany(Told))
-            await error.WriteLineAsync(TerminalText.Lines(line));
+            await error.WriteLineAsync(TerminalText.Lines(line), CancellationToken.None);
         var differing = findings.Count(found => found.Count > 0);
-        await output.WriteLineAsync(Summarize(Plural.Count(findings.Count, "notebook"), differing, inWorkspace));
+        var summary = Summarize(Plural.Count(findings.Count, "notebook"), differing, inWorkspace);
+        await output.WriteLineAsync(summary, CancellationToken.None);
         return differing == 0 ? ExitCodes.Success : ExitCodes.Differs;
     }
 

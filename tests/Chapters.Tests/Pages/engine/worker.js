@@ -10,7 +10,7 @@ const value = (text) => `<pre class="value">${text.replaceAll("&", "&amp;").repl
 const TALL_PICTURE = btoa('<svg xmlns="http://www.w3.org/2000/svg" width="400" height="1500"/>');
 const SEARCH_RESULT = `<div class="out-html"><div role="status">Found a failure</div>
   <img alt="The failing run" src="data:image/svg+xml;base64,${TALL_PICTURE}"></div>`;
-const LONG_RESULT = `<div class="out-html"><div role="status">The verdict</div>${value("log ".repeat(20_000))}</div>`;
+const LONG_RESULT = `<div class="out-html"><div role="status">The verdict</div>${value("log ".repeat(30_000))}</div>`;
 
 /** @param {string} code */
 function analyze(code) {
