@@ -48,7 +48,8 @@ internal static class ExecuteCommand
             var run = await NotebookRunner.RunAsync(NotebookDocument.Load(order.Notebook), options, cancellationToken);
             run.Document.Save(order.Result);
             var failure = run.Failure?.Describe(DisplayPath.Of(order.Notebook, folder));
-            await output.WriteLineAsync(WorkerOrder.EndMark + JsonSerializer.Serialize(failure), CancellationToken.None);
+            var lastLine = WorkerOrder.EndMark + JsonSerializer.Serialize(failure);
+            await output.WriteLineAsync(lastLine, CancellationToken.None);
         }
 
         return ExitCodes.Success;

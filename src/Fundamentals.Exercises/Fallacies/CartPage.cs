@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Fundamentals.Exercises.Repairs;
 using Fundamentals.Integrations;
 using Fundamentals.Simulator;

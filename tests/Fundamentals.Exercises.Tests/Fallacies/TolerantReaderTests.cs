@@ -118,7 +118,7 @@ public sealed class TolerantReaderTests() : AnswerTests<Func<string, OrderPlaced
         {
             try
             {
-                var root = JsonDocument.Parse(json).RootElement;
+                var root = JsonElement.Parse(json);
                 if (!root.TryGetProperty("order", out var order))
                     return null;
                 if (root.TryGetProperty("total", out var total) && total.TryGetProperty("amount", out var amount) && total.TryGetProperty("currency", out var currency))
@@ -171,7 +171,7 @@ public sealed class TolerantReaderTests() : AnswerTests<Func<string, OrderPlaced
 
     private static OrderPlaced? ByElements(string json, Func<JsonElement, int?> centsOf)
     {
-        var root = JsonDocument.Parse(json).RootElement;
+        var root = JsonElement.Parse(json);
         if (Field(root, "order") is not { } order)
             return null;
         if (Field(root, "total") is { } total && Field(total, "amount") is { } amount && Field(total, "currency") is { } currency)

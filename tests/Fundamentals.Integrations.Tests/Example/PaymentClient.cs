@@ -1,5 +1,3 @@
-using System.Net.Http.Json;
-
 namespace Fundamentals.Integrations.Tests.Example;
 
 public sealed class PaymentClient(HttpClient http)

@@ -1,4 +1,3 @@
-using System.Net.Http.Json;
 using Fundamentals.Faults;
 using Fundamentals.Simulator;
 using Polly.RateLimiting;

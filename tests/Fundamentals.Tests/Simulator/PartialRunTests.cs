@@ -53,7 +53,8 @@ public sealed class PartialRunTests
         _sim.AddClient("signal", async _ => await signal.Task);
         _sim.AddClient("delay", async _ => await Task.Delay(Hour, _sim, source.Token));
         _sim.AddClient("all", async client => await Task.WhenAll(client.Delay(1.Milliseconds), signal.Task));
-        _sim.AddClient("any", async _ => await Task.WhenAny(Task.Delay(Timeout.Infinite), signal.Task));
+        var never = Task.Delay(Timeout.Infinite, source.Token);
+        _sim.AddClient("any", async _ => await Task.WhenAny(never, signal.Task));
 
         _sim.RunFor(1.Seconds);
         _sim.At(Hour, signal.SetResult);
