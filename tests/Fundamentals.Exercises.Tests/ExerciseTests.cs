@@ -95,6 +95,28 @@ public sealed class ExerciseTests : IDisposable
     }
 
     [Fact]
+    public void Check_InterruptedWhileTheAnswerWaits_EndsWithoutAVerdict()
+    {
+        using var never = new ManualResetEventSlim();
+        var options = _folder.Options with { Thread = new AnswerThread(() => { }, int.MaxValue, maxWaits: 2000) };
+        Exception? thrown = null;
+        Thread? reader = null;
+        reader = new Thread(() => thrown = Record.Exception(() => Chapter10.HowMuchMoves.Check(Answer, options)));
+
+        reader.Start();
+        reader.Join();
+
+        Assert.IsType<ThreadInterruptedException>(thrown);
+
+        double Answer(int nodes, bool onRing)
+        {
+            reader!.Interrupt();
+            never.Wait(CancellationToken.None);
+            return 0;
+        }
+    }
+
+    [Fact]
     public void Check_EndlessAfterAFailure_NamesTheFirstFailure()
     {
         var result = OwnerOnTheRing.Make().Check(

@@ -11,8 +11,11 @@ declare module "*/_framework/dotnet.js" {
   }
 
   interface Builder {
-    withOnConfigLoaded(change: (config: ReturnType<Runtime["getConfig"]>) => void): Builder;
-    withModuleConfig(config: { onAbort(reason: unknown): void; onExit(code: number): void }): Builder;
+    withModuleConfig(config: {
+      onAbort(reason: unknown): void;
+      onExit(code: number): void;
+      onConfigLoaded?(config: ReturnType<Runtime["getConfig"]>): void;
+    }): Builder;
     withRuntimeOptions(options: string[]): Builder;
     withResourceLoader(load: (type: string, name: string) => Promise<Response> | null): Builder;
     create(): Promise<Runtime>;

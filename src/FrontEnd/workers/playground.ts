@@ -18,11 +18,14 @@ async function start(): Promise<Host> {
   const assemblies = [...files.keys()].filter((name) => name.endsWith(".dll"))
     .map((name) => ({ name, virtualPath: name }));
   const runtime = await dotnet
-    .withModuleConfig({ onAbort: fail, onExit: (code) => fail(`The .NET runtime exited (${code}).`) })
-    // The runtime's scripts are shared with the book's engine, and list that engine's libraries.
-    .withOnConfigLoaded(({ resources }) => {
-      resources.coreAssembly = assemblies.filter(({ name }) => CORE.includes(name));
-      resources.assembly = assemblies.filter(({ name }) => !CORE.includes(name));
+    .withModuleConfig({
+      onAbort: fail,
+      onExit: (code) => fail(`The .NET runtime exited (${code}).`),
+      // The runtime's scripts are shared with the book's engine, and list that engine's libraries.
+      onConfigLoaded: ({ resources }) => {
+        resources.coreAssembly = assemblies.filter(({ name }) => CORE.includes(name));
+        resources.assembly = assemblies.filter(({ name }) => !CORE.includes(name));
+      },
     })
     .withResourceLoader((_, name) => files.has(name) ? Promise.resolve(responseOf(name, files.get(name)!)) : null)
     .create();

@@ -81,6 +81,7 @@ internal sealed class AnswerThread(Action work, int maxWork, int maxWaits)
         var events = 0L;
         while (!thread.Join(BetweenLooks))
         {
+            Thread.Sleep(0); // Lets in the reader's interrupt, which Join ignores.
             if (progress?.Invoke() is { } current && current != events)
             {
                 worked = waited = stalled = 0;

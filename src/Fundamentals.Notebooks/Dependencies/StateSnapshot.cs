@@ -15,6 +15,9 @@ internal sealed class StateSnapshot
 
     private static readonly ConditionalWeakTable<Type, FieldInfo[]> Fields = [];
 
+    // What a suspended async method of .NET's own keeps. Even GetType throws for it.
+    private static readonly Type? Continuation = Type.GetType("System.Runtime.CompilerServices.Continuation");
+
     private readonly List<object?> _values = [];
     private readonly HashSet<object> _visited = new(ReferenceEqualityComparer.Instance);
     private readonly Queue<object> _pending = [];
@@ -92,6 +95,12 @@ internal sealed class StateSnapshot
 
     private void Record(object? value)
     {
+        if (Continuation?.IsInstanceOfType(value) is true)
+        {
+            _isOpaque = true;
+            return;
+        }
+
         _isOpaque |= _values.Count >= _limit || value is nint or nuint or Pointer or SafeHandle;
         if (value is ValueType && value.GetType() is { IsPrimitive: false, IsEnum: false } type)
         {

@@ -36,8 +36,9 @@ public sealed class DurationSummary
         if (share is not (> 0 and <= 1))
             throw new ArgumentOutOfRangeException(nameof(share), share, "The share must be above 0 and at most 1: 0.99 for p99.");
 
-        // Use decimal to avoid a rounding error: in double arithmetic, 0.07 * 100 is slightly above 7.
-        var rank = (int)Math.Ceiling((decimal)share * _sorted.Length);
+        // In double arithmetic, 0.07 * 100 is slightly above 7, which mustn't select the eighth duration.
+        const double RoundingError = 1e-15;
+        var rank = (int)Math.Ceiling(share * _sorted.Length * (1 - RoundingError));
         return _sorted[Math.Clamp(rank, 1, _sorted.Length) - 1];
     }
 

@@ -48,6 +48,40 @@ public sealed class HttpClientTests
         Assert.Equal(("PUT", "/7", "twelve", "\"3\"", "text/plain; charset=utf-8"), (seen!.Method, seen.Path, seen.Payload.Text, seen.Payload["if-match"], seen.Payload["content-type"]));
     }
 
+    // HttpClient's own methods have no state machines, so the guards follow them in another way.
+    [Fact]
+    public void GetAsync_InADiscardedTaskThatThrows_FailsTheRun()
+    {
+        var simulation = new Simulation(1);
+        Serve(_ => HttpReply.Of(200))(simulation);
+        simulation.AddClient("c", async client =>
+        {
+            _ = OrderAsync(client);
+            await client.Delay(1.Seconds);
+        });
+
+        Assert.Contains("Out of stock", Assert.Throws<SimulationException>(simulation.Run).Message);
+
+        static async Task OrderAsync(Client client)
+        {
+            using var http = client.Http();
+            using var response = await http.GetAsync("http://orders/");
+            throw new InvalidOperationException("Out of stock.");
+        }
+    }
+
+    [Fact]
+    public void GetAsync_ThroughAHandlerWithARealDelay_SaysWhatToReplace()
+    {
+        using var http = new HttpClient(new RealDelayHandler());
+        var simulation = new Simulation(1);
+        simulation.AddService("shop", app => app.OnStart(async () => await http.GetStringAsync("http://orders/")));
+
+        var error = Assert.ThrowsAny<SimulationException>(() => simulation.RunFor(1.Seconds));
+
+        Assert.Contains("Replace Task.Delay", error.Message);
+    }
+
     // As in the kernel of .NET Interactive, which traces itself: the header would make each request 70 bytes longer.
     [Fact]
     public void GetAsync_InsideAnActivityOfTheHost_CarriesNothingOfIt()
@@ -273,6 +307,16 @@ public sealed class HttpClientTests
         public override void TimerFired(INode node, object timer) => ((HttpExchange)timer).Answer(HttpReply.OfText("at last"));
 
         protected override void Handle(INode node, HttpExchange exchange) => node.SetTimer(pause, exchange);
+    }
+
+    private sealed class RealDelayHandler : HttpMessageHandler
+    {
+        protected override async Task<HttpResponseMessage> SendAsync(
+            HttpRequestMessage request, CancellationToken cancellationToken)
+        {
+            await Task.Delay(1.Hours, cancellationToken);
+            return new HttpResponseMessage();
+        }
     }
 
     private sealed class Echo : IStateMachine

@@ -18,7 +18,7 @@ public sealed class SpanRecorderTests
             spans.Select(Describe));
         Assert.Single(spans.Select(span => span.TraceId).Distinct());
         Assert.Equal([spans[1].SpanId, spans[2].SpanId, default], spans.Select(span => span.ParentSpanId));
-        Assert.All(spans, span => Assert.Equal($"00-{span.TraceId}-{span.SpanId}-01", span.Id));
+        Assert.All(spans, span => Assert.Equal($"00-{span.TraceId}-{span.SpanId}-03", span.Id));
     }
 
     [Fact]

@@ -30,6 +30,7 @@ public sealed class MutationRecordTests
     [Theory]
     [InlineData("class Ids { public static int Next; }")]
     [InlineData("var handle = new Microsoft.Win32.SafeHandles.SafeFileHandle(1, ownsHandle: false);")]
+    [InlineData("var pending = new System.Threading.SemaphoreSlim(0).WaitAsync(TimeSpan.FromHours(1));")]
     [InlineData("var many = new object[4_000_000];")]
     public async Task StateThatCannotBeRead_CountsAsMutated(string code) =>
         Assert.Equal(["owner"], MutationRecord.Read(await RunAsync(("owner", code), ("later", "1")))!["later"]);

@@ -87,10 +87,10 @@ public sealed class CellEditorTests
     [Fact]
     public void Complete_AfterCellsAboveChange_SeesOnlyTheirCurrentText()
     {
-        Assert.Equal(["zebra", "zone"], Labels(["var zebra = 1;", "var zone = 2;"], "z§"));
-        Assert.Equal(["zebra"], Labels(["var zebra = 1;"], "z§"));
-        Assert.Equal(["zinc", "zone"], Labels(["var zinc = 1;", "var zone = 2;"], "z§"));
-        Assert.Empty(Labels([], "z§"));
+        Assert.Equal(["zzA", "zzB"], Labels(["var zzA = 1;", "var zzB = 2;"], "zz§"));
+        Assert.Equal(["zzA"], Labels(["var zzA = 1;"], "zz§"));
+        Assert.Equal(["zzB", "zzC"], Labels(["var zzC = 1;", "var zzB = 2;"], "zz§"));
+        Assert.Empty(Labels([], "zz§"));
     }
 
     [Fact]

@@ -82,7 +82,7 @@ public sealed class LanguageTests : IDisposable
     [InlineData("using Shops;\n4.Twi|", "Twice ")]
     [InlineData("static class E { public static int Half(this int n) => Math.Sqr| }", "Sqrt ")]
     [InlineData("static class E { extension(string s) { public int Half => s.Leng| } }", "Length ")]
-    [InlineData("static class E { extension(StringBuil|der b) { public int Half => 1; } }", "StringBuilder ")]
+    [InlineData("static class E { extension(StringBuil|der b) { public int Half => 1; } }", "StringBuilder StringBuilderRuneEnumerator ")]
     [InlineData("var n = (await (Task.FromResult(\"a\"))).Leng|", "Length ")]
     public async Task Complete_WhereTheDialectApplies_OffersWhatFitsAtThePlaceInTheCell(string code, string expected)
     {

@@ -130,8 +130,9 @@ public sealed class SeedSearchTests
     {
         try
         {
+            using var never = new ManualResetEventSlim();
             announce();
-            Thread.CurrentThread.Join(Forever);
+            never.Wait(Forever);
             return false;
         }
         catch (ThreadInterruptedException)

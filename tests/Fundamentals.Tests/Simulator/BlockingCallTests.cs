@@ -38,7 +38,7 @@ public sealed class BlockingCallTests
     public void Run_WaitAny_IsADeadlock() => RunsIntoADeadlock(Waits, client => _ = Task.WaitAny(client.Call("paris", "read x"), client.Delay(1.Milliseconds)));
 
     [Fact]
-    public void Run_MonitorWait_NamesTheCall() => RunLeaves("in Monitor.Wait", _ =>
+    public void Run_MonitorWait_NamesTheCall() => RunLeaves(".Wait (BlockingCallTests.cs, line ", _ =>
     {
         var gate = new object();
         lock (gate)

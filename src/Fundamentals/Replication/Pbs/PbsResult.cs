@@ -41,7 +41,7 @@ public sealed class PbsResult
     /// The shortest delay at which <see cref="ConsistentAt"/> reaches that probability, which may be zero.
     /// </returns>
     public TimeSpan TimeToConsistency(double probability) => probability is > 0 and <= 1
-        ? _visible[Math.Clamp((int)Math.Ceiling((decimal)probability * _visible.Length) - 1, 0, _visible.Length - 1)]
+        ? DurationSummary.OfSorted(_visible).Percentile(probability)
         : throw new ArgumentOutOfRangeException(nameof(probability), probability, "The probability must be above 0 and at most 1: 0.999 for 99.9%.");
 
     /// <summary>Summarizes the main results.</summary>

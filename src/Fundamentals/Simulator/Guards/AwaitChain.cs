@@ -34,7 +34,7 @@ internal static class AwaitChain
         for (var depth = 0; IsSupported && depth < MaxDepth; depth++)
         {
             var continuation = Continuation(task);
-            if (continuation is not Task outer)
+            if ((continuation as Task ?? RuntimeAsync.ResumedBy(continuation)) is not { } outer)
             {
                 isShared = continuation is List<object?> && IsShared(task);
                 return continuation is null ? task : null;
@@ -93,7 +93,7 @@ internal static class AwaitChain
     private static List<object> PathBelow(Task task)
     {
         List<object> path = [];
-        object? awaited = task;
+        object? awaited = BelowLibraryMethods(task);
         while (path.Count < MaxDepth && SuspendedMethodOf(awaited) is { } machine)
         {
             path.Add(machine);
@@ -104,16 +104,25 @@ internal static class AwaitChain
                 ?? awaiters.FirstOrDefault(awaiter => awaiter is YieldAwaitable.YieldAwaiter);
             if (awaited is null)
                 return path;
+            awaited = BelowLibraryMethods(awaited);
         }
 
         path.Add(awaited);
         return path;
     }
 
+    private static object BelowLibraryMethods(object awaited)
+    {
+        while (awaited is Task task && !IsShared(task) && RuntimeAsync.AwaitedBy(task) is { } inner)
+            awaited = Unwrap(inner);
+        return awaited;
+    }
+
     private static string? AdviceFor(object awaited) => awaited switch
     {
         YieldAwaitable.YieldAwaiter => Escapes.Yield,
         Task task when IsShared(task) => Escapes.SharedTask,
+        Task task when RuntimeAsync.IsSemaphoreWait(task) => Escapes.Semaphore,
         Task task when task.GetType().Name.StartsWith("Delay", StringComparison.Ordinal) => AdviceForDelay(task),
         Task { Status: TaskStatus.WaitingToRun or TaskStatus.Running } => Escapes.TaskRun,
         Task task when Read(task, "_lookForOce") is true => Escapes.TaskRun, // of an async function
@@ -146,15 +155,21 @@ internal static class AwaitChain
 
     private static bool IsAwaiter(FieldInfo field) => field.Name.StartsWith("<>u", StringComparison.Ordinal);
 
-    // Returns a task, or the source of a ValueTask. Task.WaitAsync only wraps another task.
+    // Returns a task, or the source of a ValueTask.
     private static object? AwaitedBy(object? awaiter)
     {
         var awaited = Read(awaiter, "m_task") ?? Read(Read(awaiter, "_value"), "_obj");
-        return awaited is Task { IsCompleted: false } && Read(awaited, "_task") is Task wrapped ? wrapped : awaited;
+        return awaited is Task task ? Unwrap(task) : awaited;
     }
 
+    // Task.WaitAsync only wraps another task.
+    private static Task Unwrap(Task task) => !task.IsCompleted && Read(task, "_task") is Task wrapped ? wrapped : task;
+
     private static bool IsShared(Task task) => IsSupported && Continuation(task) is List<object?> all
-        && all.Count(each => each is Action || MachineOf(each) is not null) > 1;
+        && all.Count(ResumesAMethod) > 1;
+
+    private static bool ResumesAMethod(object? continuation) =>
+        continuation is Action || (MachineOf(continuation) ?? RuntimeAsync.ResumedBy(continuation)) is not null;
 
     private static object? MachineOf(object? task) => task?.GetType().GetField("StateMachine")?.GetValue(task);
 

@@ -32,6 +32,11 @@ internal static class Escapes
         "Replace Task.Yield or the ThreadPool call with app.Delay(TimeSpan.Zero). It runs code on another thread. "
         + "An async void method can do that too, so replace list.ForEach(async …) with foreach and await.";
 
+    public const string Semaphore =
+        "Replace the SemaphoreSlim with using (await app.Lock(key)), or with "
+        + "using var slot = await app.TryLock(key, slots, timeout), which gives null after the timeout. "
+        + "A SemaphoreSlim resumes a waiter on another thread.";
+
     public const string OtherThread =
         "Use a service only during the run, and give its timers and timeouts app.Time. "
         + "It was used from a real timer, from another thread or after the run.";
@@ -54,10 +59,7 @@ internal static class Escapes
         ("System.Threading.Channels.",
             "Create the Channel unbounded and with AllowSynchronousContinuations, and await it without a token. "
             + "Otherwise it resumes code on another thread."),
-        ("System.Threading.SemaphoreSlim",
-            "Replace the SemaphoreSlim with using (await app.Lock(key)), or with "
-            + "using var slot = await app.TryLock(key, slots, timeout), which gives null after the timeout. "
-            + "A SemaphoreSlim resumes a waiter on another thread."),
+        ("System.Threading.SemaphoreSlim", Semaphore),
         ("System.Threading.Tasks.Task+WhenEach",
             "Replace Task.WhenEach with Task.WhenAny in a loop. It resumes its loop on another thread."),
         ("System.Threading.Tasks.Continu",
