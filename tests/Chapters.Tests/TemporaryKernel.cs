@@ -8,6 +8,10 @@ namespace Chapters.Tests;
 internal sealed class TemporaryKernel : IDisposable
 {
     private const string Name = "under-test";
+
+    // .NET Interactive was built for .NET 10, which can't load our libraries.
+    private static readonly (string, string) RollForward = ("DOTNET_ROLL_FORWARD", "LatestMajor");
+
     private readonly TemporaryFolder _folder = new();
     private readonly string _python;
 
@@ -33,7 +37,7 @@ internal sealed class TemporaryKernel : IDisposable
     {
         const string tool = "dotnet-interactive";
         var python = await RequirePythonAsync();
-        using var version = new ProgramRun("dotnet", ["tool", "run", tool, "--version"], Book.Root);
+        using var version = new ProgramRun("dotnet", ["tool", "run", tool, "--version"], Book.Root, RollForward);
         Assert.SkipUnless((await version.EndAsync()).ExitCode == 0, $"The tool {tool} is missing. Run: dotnet tool restore");
         return new(python, "dotnet", "tool", "run", tool, "jupyter", "--default-kernel", "csharp");
     }
@@ -47,6 +51,7 @@ internal sealed class TemporaryKernel : IDisposable
             [Path.Combine(AppContext.BaseDirectory, "jupyter", "execute.py"), path, folder, result, Name],
             ("JUPYTER_PATH", _folder.Path),
             ("JUPYTER_RUNTIME_DIR", _folder["runtime"]),
+            RollForward,
             ("DOTNET_INTERACTIVE_CLI_TELEMETRY_OPTOUT", "1"),
             // A notebook must show the same output in a culture with a decimal comma.
             ("LANG", "de_DE.UTF-8"),

@@ -43,7 +43,7 @@ internal static class InitCommand
             var report = await WriteAsync(workspace, forPolyglot, arguments.GetValue(renew) ?? [], cancellationToken);
             var shownPath = DisplayPath.Of(workspace, Environment.CurrentDirectory);
             if (forPolyglot)
-                Console.WriteLine($"\nOpen the folder {shownPath} in VS Code, and choose the kernel .NET Interactive.");
+                ExplainPolyglot(shownPath);
             else if (report.IsNew)
                 ExplainNextSteps(shownPath);
             return ExitCodes.Success;
@@ -129,6 +129,12 @@ internal static class InitCommand
         { IsCheckout: true } => Path.Combine(surrounding.Root, DefaultFolderName),
         _ => DefaultFolderName,
     };
+
+    private static void ExplainPolyglot(string shownPath)
+    {
+        Console.WriteLine("\nStart VS Code with the environment variable DOTNET_ROLL_FORWARD=LatestMajor.");
+        Console.WriteLine($"Open the folder {shownPath}, and choose the kernel .NET Interactive.");
+    }
 
     private static void ExplainNextSteps(string target) => Console.WriteLine($"""
 
