@@ -41,12 +41,12 @@ void AddDatabase(Simulation sim, Worker sqlite, Func<string> describe)
     });
 }
 
-// Round 1.
+// The opening game.
 void AddCheckout(Simulation sim, Func<Service, string, Task> checkout) =>
     sim.AddService("Shop", app => app.Map("buy", () => checkout(app, "order 1")));
 
 void AddWarehouse(Simulation sim, HashSet<object> parcels) =>
-    sim.AddService("Warehouse", app => app.Map(async (Deliver message) =>
+    sim.AddDurableService("Warehouse", app => app.Map(async (Deliver message) =>
     {
         await app.Delay(10.Milliseconds);
         parcels.Add(message.Body);

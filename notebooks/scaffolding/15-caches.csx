@@ -122,8 +122,11 @@ Simulation RunNoon(Action<Service> webServer, int mayaStartsAtMs)
     return sim;
 }
 
-// Round 1. Bob's visit finds the cache empty, and Ann's comes after Maya has been told “saved”.
-void RunPriceChange(Simulation sim, Action<Service> webServer, TimeSpan annAt, int annsVisits = 1)
+void RunPriceChange(Simulation sim, Action<Service> webServer) =>
+    RunPriceChange(sim, webServer, annAt: 4.Minutes, annsVisits: 1);
+
+// Bob's visit finds the cache empty, and Ann's comes after Maya has been told “saved”.
+void RunPriceChange(Simulation sim, Action<Service> webServer, TimeSpan annAt, int annsVisits)
 {
     sim.Network.Options = new() { Latency = 10.Milliseconds };
     sim.AddService("Server", webServer);
@@ -157,14 +160,15 @@ void RunPriceChange(Simulation sim, Action<Service> webServer, TimeSpan annAt, i
     sim.RunFor(annAt + 10.Seconds);
 }
 
-AttackOptions AttackOldPrice(Action<Simulation> soonAfter) => new()
+AttackOptions CreateGame(Action<Service> webServer) => new()
 {
     Goal = "Let Maya save 25 EUR, and still show Ann 20 EUR four minutes later.",
     Faults = [FaultKind.Delay],
     OnlyShortDelays = true,
     OneFaultAtATime = true,
     Spared = ["Ann", "Bob", "Maya"],
-    OtherScenario = soonAfter,
+    // A short TTL only shortens the harm, so Ann also comes right after the change.
+    OtherScenario = sim => RunPriceChange(sim, webServer, annAt: 1.Seconds, annsVisits: 2),
     Picture = new()
     {
         Order = ["Ann", "Bob", "Maya", "Server", "Database"],

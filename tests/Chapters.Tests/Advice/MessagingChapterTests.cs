@@ -5,6 +5,9 @@ namespace Chapters.Tests.Advice;
 public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     : IClassFixture<MessagingChapterTests.Chapter>
 {
+    private const string CallBank = "ChargeCard(app, orderId: message.Body);";
+    private const string ChargeThenAck = $"await {CallBank}\n    Ack(app, message);";
+
     [Theory]
     [InlineData("AckLast", "DeduplicatingBank", true)]
     [InlineData("AckFirst", "DeduplicatingBank", false)]
@@ -169,6 +172,35 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
             """));
     }
 
+    // The first handler is the prompt's, and the second doesn't wait for the receipt.
+    [Theory]
+    [InlineData($"Ack(app, message); await {CallBank}")]
+    [InlineData($"var receipt = {CallBank} Ack(app, message); await receipt;")]
+    public async Task Ack_NextToTheCharge_StillLeavesADangerousCrash(string steps) =>
+        Assert.Contains("Moved can lose a charge", await chapter.RunAsync($"""
+            {Change("payment", ChargeThenAck, steps).Edit("Task Ack", "Task MovedAck")}
+            CrashAtEveryMoment(RunCheckout, ("moved", MovedAckLast))
+            """));
+
+    [Theory]
+    [InlineData("Bank", "Crash", "Ann pays 40 euros instead of 20", "doesn't deduplicate")]
+    [InlineData("DeduplicatingBank", "Crash", "Ann pays 20 euros.", "so charges nothing")]
+    [InlineData("Bank", "Isolate", "Ann pays 40 euros instead of 20", "so redeliver")]
+    public async Task Checkout_WithAnotherBankOrFault_SaysWhy(string bank, string fault, string title, string why)
+    {
+        var picture = await chapter.RunAsync($$"""
+            var run = new Simulation(seed: 1, latency: 1.Milliseconds, timeout: 50.Milliseconds);
+            AddShop(run, AckLast, {{bank}});
+            run.At(8.5.Milliseconds, () => run.Faults.{{fault}}("payment"));
+            run.At(30.Milliseconds, run.Faults.EndAll);
+            run.RunFor(1.Seconds);
+            DrawHandlers(run)
+            """);
+
+        Assert.StartsWith(title, picture);
+        Assert.Matches($@"\(\d\) .*{why}", picture);
+    }
+
     [Theory]
     [InlineData(2, 1)]
     [InlineData(500, 1)]
@@ -272,19 +304,6 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
     {
         // Publishes 20 orders, each until it is confirmed, while faults hit the queue, the consumer and its services.
         private const string RunQueue = """
-            async Task AckFirst(Service app, Deliver message)
-            {
-                Ack(app, message);
-                await ChargeCard(app, orderId: message.Body);
-            }
-
-            void DeduplicatingBank(Service app)
-            {
-                var charged = new HashSet<object>();
-                app.Map((Charge charge) => { charged.Add(charge.OrderId); });
-                app.Show(() => new Statement(Charges: charged.Count));
-            }
-
             Action<Service> Store(HashSet<string> saved, bool failsFirst) => db =>
             {
                 var seen = new HashSet<object>();
@@ -334,10 +353,10 @@ public sealed class MessagingChapterTests(MessagingChapterTests.Chapter chapter)
         {
             string[] declarations =
             [
-                "consumer", "payment", "tables", "cashier", "draw-orders",
+                "consumer", "shop", "payment", "crash-grid", "slow-setup", "tables", "cashier", "draw-orders",
                 "outage", "log", "log-setup", "group", "group-setup", "saga-services", "saga", "saga-draw",
             ];
-            string[] experiments = ["together", "outbox-run", "away"];
+            string[] experiments = ["storm-once", "together", "outbox-run", "away"];
             var sources = declarations.Select(Source)
                 .Concat(experiments.Select(Source).Select(cell => cell[..cell.LastIndexOf("\n\n", StringComparison.Ordinal)]));
 

@@ -271,7 +271,7 @@ internal static class CourseAttacks
         const string Ack = "    Ack(app, message);\n";
         yield return new("12-messages.ipynb", "tuesday")
         {
-            HugeWait = new("consumer", "visibilityMs = 40", "visibilityMs = 300_000"),
+            HugeWait = new("shop", "visibilityMs = 40", "visibilityMs = 300_000"),
             HalfFixes = [new("payment", Pay + Ack, Ack + Pay)],
             AnswersNobody = [new("payment", Pay + Ack, Ack)],
         };

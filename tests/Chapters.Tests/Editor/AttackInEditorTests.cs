@@ -68,8 +68,8 @@ public sealed class AttackInEditorTests
     }
 
     [Theory]
-    [InlineData("12-messages.ipynb", 4)]
-    [InlineData("15-caches.ipynb", 4)]
+    [InlineData("12-messages.ipynb", 2)]
+    [InlineData("15-caches.ipynb", 3)]
     [InlineData("16-transactions.ipynb", 3)]
     public async Task Rounds_OfAChapter_CanEachBeWon(string chapter, int count)
     {

@@ -87,10 +87,12 @@ public sealed class CellEditorTests
     [Fact]
     public void Complete_AfterCellsAboveChange_SeesOnlyTheirCurrentText()
     {
-        Assert.Equal(["zzA", "zzB"], Labels(["var zzA = 1;", "var zzB = 2;"], "zz§"));
-        Assert.Equal(["zzA"], Labels(["var zzA = 1;"], "zz§"));
-        Assert.Equal(["zzB", "zzC"], Labels(["var zzC = 1;", "var zzB = 2;"], "zz§"));
-        Assert.Empty(Labels([], "zz§"));
+        Assert.Equal(["zebra", "zone"], VariablesBelow("var zebra = 1;", "var zone = 2;"));
+        Assert.Equal(["zebra"], VariablesBelow("var zebra = 1;"));
+        Assert.Equal(["zinc", "zone"], VariablesBelow("var zinc = 1;", "var zone = 2;"));
+        Assert.Empty(VariablesBelow());
+
+        List<string> VariablesBelow(params string[] above) => Labels(above, "z§").FindAll(label => label[0] == 'z');
     }
 
     [Fact]

@@ -18,6 +18,6 @@ export function invitation({ spots }: Pick<Board, "spots">): string {
     kinds.has("Partition") && "cut its link",
     kinds.has("Crash") && !hasBars && "crash a service there",
   ].filter((move) => move !== false);
-  if (moves.length === 0) return "Click a service to crash it.";
+  if (moves.length === 0) return "Click a service, or a square on its line, to crash it.";
   return `Click a circle to ${moves.join(", or to ")}.${hasBars ? " Or click a service to crash it." : ""}`;
 }
