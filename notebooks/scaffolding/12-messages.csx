@@ -45,11 +45,11 @@ void AddDatabase(Simulation sim, Worker sqlite, Func<string> describe)
 void AddCheckout(Simulation sim, Func<Service, string, Task> checkout) =>
     sim.AddService("Shop", app => app.Map("buy", () => checkout(app, "order 1")));
 
-void AddWarehouse(Simulation sim, HashSet<object> parcels) =>
-    sim.AddDurableService("Warehouse", app => app.Map(async (Deliver message) =>
+void AddWarehouse(Simulation sim, Action ship) =>
+    sim.AddService("Warehouse", app => app.Map(async (Deliver message) =>
     {
         await app.Delay(10.Milliseconds);
-        parcels.Add(message.Body);
+        ship();
         app.Note("ships the book");
         await app.Delay(5.Milliseconds);
         app.Send("Queue", new Acknowledge(message.Number));
@@ -59,7 +59,7 @@ void RunDeployment(Simulation sim, Func<Service, string, Task> checkout)
 {
     sim.Network.Options = new() { Latency = 5.Milliseconds };
     using var sqlite = Worker.Start("CREATE TABLE orders (id TEXT PRIMARY KEY);");
-    var (isSaved, parcels) = (false, new HashSet<object>());
+    var (isSaved, isShipped) = (false, false);
     AddDatabase(sim, sqlite, () =>
     {
         isSaved = sqlite.ExecuteScalar<long>($"SELECT COUNT(*) FROM orders") > 0;
@@ -67,14 +67,14 @@ void RunDeployment(Simulation sim, Func<Service, string, Task> checkout)
     });
     AddCheckout(sim, checkout);
     sim.AddNode("Queue", new MessageQueue("Warehouse"));
-    AddWarehouse(sim, parcels);
+    AddWarehouse(sim, ship: () => isShipped = true);
     sim.AddUser("Ann", async ann =>
     {
         await ann.Call("Shop", "buy");
         return "has ordered";
     });
-    sim.Eventually("every saved order ships", () => parcels.Count > 0 || !isSaved);
-    sim.Eventually("every shipped order is saved", () => isSaved || parcels.Count == 0);
+    sim.Eventually("every saved order ships", () => isShipped || !isSaved);
+    sim.Eventually("every shipped order is saved", () => isSaved || !isShipped);
     sim.Eventually("Ann can order", () => isSaved || sim.Faults.Schedule.Faults.Count > 0);
     sim.RunFor(10.Seconds);
 }
