@@ -46,7 +46,9 @@ internal static class Sweep
     public static bool IsDue(string name) => IsWhole && (!Rotates || DayOf(name) == Today);
 
     /// <summary>Gives this run's rows of a long table: today's seventh if searches take turns, or else all.</summary>
-    public static IEnumerable<T> RowsOf<T>(IEnumerable<T> rows) => Rotates ? ShareOf(rows, Today) : rows;
+    /// <remarks>A table with fewer rows than days starts over, because a theory without rows fails.</remarks>
+    public static IEnumerable<T> RowsOf<T>(IEnumerable<T> rows) =>
+        Rotates ? ShareOf(rows, Today % Math.Clamp(rows.Count(), 1, Days)) : rows;
 
     /// <summary>Gives a day's seventh of a list.</summary>
     public static IEnumerable<T> ShareOf<T>(IEnumerable<T> rows, int day) =>

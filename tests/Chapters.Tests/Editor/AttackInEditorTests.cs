@@ -68,13 +68,14 @@ public sealed class AttackInEditorTests
     }
 
     [Theory]
-    [InlineData("12-messages.ipynb", 2)]
-    [InlineData("15-caches.ipynb", 3)]
-    [InlineData("16-transactions.ipynb", 3)]
-    public async Task Rounds_OfAChapter_CanEachBeWon(string chapter, int count)
+    [InlineData("12-messages.ipynb", "deployment-attack debit-attack key-attack")]
+    [InlineData("15-caches.ipynb", "old-price-attack poison-attack limited-chart")]
+    [InlineData("16-transactions.ipynb", "stock-attack write-skew-run deadlock")]
+    public async Task Rounds_OfAChapter_CanEachBeWon(string chapter, string cellIds)
     {
         var rounds = (
-            from cell in Book.Load(chapter).Cells.TakeWhile(cell => cell.Id != "deeper")
+            from cell in Book.Load(chapter).Cells
+            where cellIds.Split(' ').Contains(cell.Id)
             from state in cell.Bundles().Select(ControlBundle.StateOf)
             let goal = (string?)(state?["goal"]?["text"] ?? state?["attack"]?["board"]?["goal"])
             where goal is not null
@@ -91,7 +92,7 @@ public sealed class AttackInEditorTests
             Assert.True(await PlayedRound.TryToWinAsync(window.Text.Locator($"[data-round={cell.Id}]"), cell));
         }
 
-        Assert.Equal(count, rounds.Count);
+        Assert.Equal(cellIds.Split(' '), rounds.Select(round => round.Cell.Id));
     }
 
     private static async Task WriteNotebookAsync(string path, string game)
