@@ -69,7 +69,7 @@ public sealed class AttackInEditorTests
 
     [Theory]
     [InlineData("12-messages.ipynb", "deployment-attack debit-attack key-attack")]
-    [InlineData("15-caches.ipynb", "old-price-attack poison-attack limited-chart")]
+    [InlineData("15-caches.ipynb", "old-price-attack poison-attack limited-chart clear-attack")]
     [InlineData("16-transactions.ipynb", "stock-attack write-skew-run deadlock")]
     public async Task Rounds_OfAChapter_CanEachBeWon(string chapter, string cellIds)
     {
@@ -82,6 +82,7 @@ public sealed class AttackInEditorTests
             select (Cell: cell, Goal: goal)).ToList();
         await using var server = new CodeServer();
         await server.InstallAsync();
+        server.KeepUnfolded(chapter);
         var window = await server.OpenAsync(chapter);
         await window.TrustAsync();
 

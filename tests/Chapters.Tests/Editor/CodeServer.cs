@@ -73,6 +73,13 @@ internal sealed class CodeServer : IAsyncDisposable
         Assert.True(exitCode == 0, output + error);
     }
 
+    /// <summary>Renames a chapter's "Going deeper", so that the extension doesn't fold it.</summary>
+    public void KeepUnfolded(string chapter)
+    {
+        var path = Path.Combine(Workspace, chapter);
+        File.WriteAllText(path, File.ReadAllText(path).Replace("## Going deeper", "## More"));
+    }
+
     /// <summary>Adds Jupyter's renderers, keymap and a kernel. Call it before installing.</summary>
     public void AddJupyterStandIn() => JupyterStandIn.AddTo(_folder);
 

@@ -73,6 +73,8 @@ public sealed class ExplanationInEditorTests
     {
         await using var server = new CodeServer { IsTrusted = true };
         await server.InstallAsync();
+        foreach (var chapter in chapters)
+            server.KeepUnfolded(chapter);
         var window = await server.OpenAsync(chapters.First());
         await window.Row("Continue").WaitForAsync();
         foreach (var chapter in chapters)
