@@ -184,7 +184,10 @@ public sealed class EfCoreRetryTests(PostgresServerSession lab) : IClassFixture<
             async Task<bool> SellAgainAfterAnError(ShopContext db, Order order)
             {
                 try { return await Sell(db, order); }
-                catch (InvalidOperationException) { return await Sell(db, order); }
+                catch (Exception error) when (error is NpgsqlException or DbUpdateException)
+                {
+                    return await Sell(db, order);
+                }
             }
 
             string.Join(" / ",

@@ -43,6 +43,7 @@ public sealed class ExplanationInEditorTests
         await Expect(window.Text.GetByText("Reason 2")).ToBeHiddenAsync();
 
         var panel = await window.ScrollToAsync(window.Text.Locator("control-panel").First, direction: -1);
+        await window.ScrollToAsync(panel.Locator(".whole .on-arrow circle").Nth(1));
         await AttackedPayment.LoseResponseAsync(panel);
         await panel.Locator("[data-tone=win]").WaitForAsync();
         await ExpectOpenAsync();
