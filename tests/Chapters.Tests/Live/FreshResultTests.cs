@@ -143,8 +143,13 @@ public sealed class FreshResultTests(LiveEngine engine)
     private static async Task<string> RunAsync(OpenPage open, int cell)
     {
         var button = open.Page.Locator($"#cell-{cell} .run");
+        var outputs = open.Page.Locator($"#cell-{cell} > .outputs");
+
+        // While an earlier run redraws this cell, its button would stop that.
+        await Assertions.Expect(button).ToHaveTextAsync("Run");
         await button.DispatchEventAsync("click");
         await Assertions.Expect(button).ToHaveTextAsync("Run");
-        return (await open.Page.Locator($"#cell-{cell} > .outputs").TextContentAsync())!.Trim();
+        await Assertions.Expect(outputs).Not.ToBeEmptyAsync();
+        return (await outputs.TextContentAsync())!.Trim();
     }
 }
