@@ -189,6 +189,7 @@ export class Notebook {
 
   /** Takes in what an earlier visit found out about a cell's code, so that the graph is exact without the engine. */
   learn({ signature, hash, symbols, mutates }: Provenance): void {
+    if (this.#symbols.has(hash) && this.#mutations.has(signature)) return;
     if (!this.#symbols.has(hash)) this.#symbols.set(hash, symbols);
     if (!this.#mutations.has(signature)) this.#mutations.set(signature, mutates);
     this.#changed();

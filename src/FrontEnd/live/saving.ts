@@ -5,6 +5,7 @@ import { AddedCells } from "../saved-work/live/added-cells";
 import { showConflicts } from "../saved-work/live/conflicts";
 import { offerEarlierVersions } from "../saved-work/live/earlier-versions";
 import { syncEdits } from "../saved-work/live/edits";
+import { keepFindings } from "../saved-work/live/findings";
 import { Session } from "../saved-work/live/session";
 import { addShareButtons } from "../saved-work/live/share";
 import { SharedCode } from "../saved-work/live/shared-code";
@@ -35,6 +36,7 @@ export async function restoreWork(notebook: Notebook, editors: Editors, runner: 
   const added = new AddedCells(notebook, editors, session, data.tasks);
   let opening: Promise<unknown> = Promise.resolve();
   addShareButtons(notebook, added);
+  keepFindings(notebook, session);
   syncEdits(notebook, session, added, (cell) => { opening = Promise.all([opening, editors.open(cell)]); });
   showConflicts(notebook, session);
   if (isPresenting) offerEarlierVersions(notebook, session);

@@ -3,7 +3,6 @@ import type { RecordType } from "../saved-work/data/records";
 import { discardWork } from "../saved-work/undoing";
 import type { Memory } from "./memory";
 
-const KEPT_KEYS = ["work ", "discarded ", "typed-over "];
 const anyRecord: RecordType<unknown> = { parse: (value) => value, serialize: (value) => value };
 
 /**
@@ -11,11 +10,12 @@ const anyRecord: RecordType<unknown> = { parse: (value) => value, serialize: (va
  * Resolves when the page has marked the results that the edits make stale.
  */
 export async function restoreEdits(memory: Memory): Promise<void> {
-  const { store } = window.book.work;
+  const { store, page } = window.book.work;
   const { records } = store;
+  const keptPrefixes = ["work ", "discarded ", "typed-over ", store.findingsKeyOf(page)];
   for (const [key, record] of memory.records) records.set(key, anyRecord, record);
   store.onChange(() => {
-    const keys = KEPT_KEYS.flatMap((prefix) => records.keys(prefix));
+    const keys = keptPrefixes.flatMap((prefix) => records.keys(prefix));
     memory.records = new Map(keys.map((key) => [key, records.get(key, anyRecord)]));
   });
   if (memory.records.size === 0) return;

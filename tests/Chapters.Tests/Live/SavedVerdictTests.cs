@@ -59,6 +59,21 @@ public sealed class SavedVerdictTests(LiveEngine engine)
         await Expect(open.Cell(key)).Not.ToContainClassAsync("stale");
     }
 
+    [Fact]
+    public async Task Edit_OfOneRound_MarksNoOtherRoundAfterAReload()
+    {
+        var design = Book.Load("03-pacelc.ipynb").Cells.Single(cell => cell.Id == "card-design");
+        var open = await engine.OpenBookAsync("03-pacelc");
+        await open.EditCellAsync(design.Id!, design.Source.Edit("w: 3", "w: 2"));
+        await open.RunCellAsync(design.Id!);
+        await Expect(open.Cell("card-attack")).Not.ToContainClassAsync("stale", new() { Timeout = OpenPage.Patience });
+
+        await open.ReopenAsync();
+
+        await Expect(open.Cell("card-attack")).ToContainClassAsync("stale");
+        await Expect(open.Page.Locator(".cell.stale")).ToHaveCountAsync(1);
+    }
+
     private static string? ExerciseOf(Cell cell) => CellResults.VerdictsOf([cell]).FirstOrDefault()?.Split(' ')[^1];
 
     private static bool HasDiagram(Cell cell) =>

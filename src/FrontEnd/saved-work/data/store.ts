@@ -83,6 +83,7 @@ const sharedProgressRecord: RecordType<string[]> = {
 
 const resultRecord = disposable(CONTRACT_VERSION,
   object<SavedResult>({ html: names, provenance, inputs: list(provenance) }));
+const findingsRecord = disposable(CONTRACT_VERSION, object({ findings: list(provenance) }));
 const bookmarkRecord = disposable(VERSION, bookmark);
 
 export class Store {
@@ -214,6 +215,20 @@ export class Store {
 
   saveResult(page: string, key: string, result: SavedResult): void {
     this.#set(`${RESULT}${this.root}${page} ${key}`, resultRecord, result);
+  }
+
+  /** What the engine last found out about a page's edited cells, and those that depend on them. */
+  findings(page: string): Provenance[] {
+    return this.records.get(this.findingsKeyOf(page), findingsRecord)?.findings ?? [];
+  }
+
+  saveFindings(page: string, findings: Provenance[]): void {
+    this.#set(this.findingsKeyOf(page), findingsRecord, findings.length > 0 ? { findings } : undefined);
+  }
+
+  /** It's among the results, so that it's evicted and reset with them. No cell's key has a space. */
+  findingsKeyOf(page: string): string {
+    return `${RESULT}${this.root}${page} all cells`;
   }
 
   get bookmark(): Bookmark | undefined {

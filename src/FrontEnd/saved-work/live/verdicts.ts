@@ -34,16 +34,8 @@ function keepVerdict(notebook: Notebook, session: Session, exercise: ExerciseSum
   // The saved copy may be evicted or shortened, but a result from this visit stays until the code changes.
   let ranWith: string | undefined;
 
-  // Work on another cell may leave the verdict current, which a later visit can tell only from the same findings.
-  const updateInputs = (): void => {
-    const saved = wanted();
-    if (typeof saved === "string" || saved.provenance.signature !== notebook.nodeOf(cell).signature) return;
-    session.store.saveResult(session.page, cell.key, { ...saved, inputs: notebook.findingsUpTo(cell) });
-    shown = JSON.stringify(wanted());
-  };
-  notebook.on("analysis", updateInputs);
   notebook.on("result", (ran, { html, provenance }) => {
-    if (ran !== cell) return updateInputs();
+    if (ran !== cell) return;
     const inputs = notebook.findingsUpTo(cell);
     session.store.saveResult(session.page, cell.key, { html: bounded(html.map(withoutReplay)), provenance, inputs });
     shown = JSON.stringify(wanted());
