@@ -53,11 +53,14 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
         {
             IsDetour = ReadingOrder.IsDetour(page, plan),
         };
+
+        // With :has() instead of this class, Chromium restyles the whole chapter after each move of a control.
+        var opensWithGame = _document.Cells.Any(cell => cell.HasTag(CodeCell.OutputFirstTag));
         var body = $"""
             <div class="layout">
             {Sidebar.Render(plan, page.File, PageContents.Render(markdown.Headings))}
             <main id="main">
-            <article>
+            <article{(opensWithGame ? " class=\"opens-with-game\"" : "")}>
             {Number()}{FailureNotice()}{cells.ToHtml()}</article>
             {new PageNavigation(plan).Render(page)}
             </main>
