@@ -96,6 +96,20 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     }
 
     [Theory]
+    [InlineData("Frankfurt", "forever", false)]
+    [InlineData("Washington DC", "forever", false)]
+    [InlineData("Tokyo", "0 ms", false)]
+    [InlineData("Tokyo", "200 ms", true)]
+    public async Task Round3_GoesBackward_OnlyIfTheSecondQuorumLacksTheFreeze(string city, string delay, bool isWon)
+    {
+        await chapter.RunCellsAsync("strict-design", "strict-attack");
+
+        var moved = await chapter.MoveAsync(("Delay to Washington", delay), ("Second try in", city));
+
+        Assert.Equal(isWon, moved.IsGoalMet);
+    }
+
+    [Theory]
     [InlineData("w: 2", "w: 3", "breakable")]
     [InlineData("r: 2", "r: 3", "unclear")]
     [InlineData("return card;", "await WriteCard(checkout, card, w: 1); return card;", "breakable")]
