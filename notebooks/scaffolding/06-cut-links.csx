@@ -68,7 +68,7 @@ NetworkAttack.Run(FailOverToWest, new()
     Picture = new()
     {
         OpensOnMap = true,
-        Places = [new("Ann", 0, 1), new("East 1", 1, 1), new("East 2", 2, 2), new("West", 2, 0)],
+        Places = [new("Ann", 0, 0), new("East 1", 1, 0), new("East 2", 1, 2), new("West", 2, 1)],
     },
     Lessons =
     [

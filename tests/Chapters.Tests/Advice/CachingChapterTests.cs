@@ -209,6 +209,19 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         Assert.True(!isStale || shown.Text.Contains("no new version", StringComparison.Ordinal), shown.Text);
     }
 
+    [Fact]
+    public async Task SharedVersion_ChangedBeforeTheCommit_IsNotGreen()
+    {
+        const string Commit = "await app.Call(\"Database\", change);";
+        const string NewVersion = "await app.Call(\"Redis\", \"new version\");";
+        var swapped = chapter.Source("shared-counter").Edit(NewVersion, "").Edit(Commit, NewVersion + Commit);
+
+        var verdict = await chapter.JudgeAsync(swapped, "shared-counter-run");
+
+        await chapter.RunCellsAsync("shared-counter");
+        Assert.Equal("unclear", verdict);
+    }
+
     [Theory]
     [InlineData("Crash(\"Redis\")", "Outcome: no page")]
     [InlineData("Restart(\"Redis\", loseMemory: true)", "Outcome: not stale")]

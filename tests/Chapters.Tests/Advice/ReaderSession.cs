@@ -53,9 +53,13 @@ public abstract class ReaderSession(string notebook) : IAsyncLifetime
     }
 
     /// <summary>Edits a design, and returns the kind of verdict that its game then gives.</summary>
-    internal async Task<string> JudgeAsync(string designCellId, string find, string replacement, string gameCellId)
+    internal Task<string> JudgeAsync(string designCellId, string find, string replacement, string gameCellId) =>
+        JudgeAsync(Source(designCellId).Edit(find, replacement), gameCellId);
+
+    /// <summary>Runs a design, and returns the kind of verdict that its game then gives.</summary>
+    internal async Task<string> JudgeAsync(string design, string gameCellId)
     {
-        await RunAsync(Source(designCellId).Edit(find, replacement));
+        await RunAsync(design);
         await RunCellsAsync(gameCellId);
         return (await _controls!.JudgeAsync()).Kind;
     }

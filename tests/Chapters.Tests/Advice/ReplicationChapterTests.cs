@@ -470,6 +470,18 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
         Assert.Equal(expected, result);
     }
 
+    [Fact]
+    public async Task Lease_CheckedAgainAfterThePause_IsNotGreen()
+    {
+        const string Write = "worker.Send(";
+        const string Check = "if (worker.Now >= leaseExpiry - 100.Milliseconds) return \"gives up\";";
+
+        var verdict = await chapter.JudgeAsync("set-status", Write, Check + Write, "pause-length");
+
+        await chapter.RunCellsAsync("set-status");
+        Assert.Equal("unclear", verdict);
+    }
+
     private Task<string?> FailingSeedsAsync(int seeds, string breaksGuarantee) =>
         chapter.RunAsync($"Unstaged.FailingSeeds({seeds}, 10.Seconds, {breaksGuarantee})");
 

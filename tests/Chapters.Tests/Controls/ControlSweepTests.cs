@@ -48,7 +48,9 @@ public sealed class ControlSweepTests
             Assert.True(attacked.OpensOnMap || !start.OpensOnMap, $"{cell.Id} loses its map after {text}.");
         }
 
-        Assert.True((await start.ShowMeAsync()).Status is "broken", $"{cell.Id} has a goal that no click reaches.");
+        var won = await start.ShowMeAsync();
+        Assert.True(won.Status is "broken", $"{cell.Id} has a goal that no click reaches.");
+        Assert.True(won.OpensOnMap || !start.OpensOnMap, $"{cell.Id} loses its map when it's won.");
     }
 
     private static async Task SweepAsync(Cell cell, ShownControls start)
