@@ -5,7 +5,7 @@ class LockedRow(Dictionary<string, LockedRow> waitingFor) : IStateMachine, IHasS
     string? Holder => queue.FirstOrDefault()?.From;
     bool IsBlockedBy(string who) => Holder == who
         || (waitingFor.TryGetValue(Holder ?? "", out var next) && next.IsBlockedBy(who));
-    public NodeState DescribeState() => new(Holder is null ? "free" : $"{Holder}'s lock");
+    public NodeState DescribeState() => new(Holder is null ? "unlocked" : $"locked by {Holder}");
     public void Receive(INode node, Message message)
     {
         var (holder, who) = (Holder, message.From);
