@@ -1,5 +1,6 @@
 using System.Text.Json;
 using System.Text.Json.Nodes;
+using Fundamentals.Notebooks.Controls;
 using Fundamentals.Notebooks.Documents;
 using Microsoft.Playwright;
 
@@ -8,6 +9,18 @@ namespace Chapters.Tests.Controls;
 /// <summary>Wins a round in a real front end, with its cell's <c>goal</c> or else with Show me.</summary>
 internal static class PlayedRound
 {
+    /// <summary>Gets those of today's chapters that have a game.</summary>
+    public static TheoryData<string> Chapters =>
+        [.. Rotation.Chapters.Select(row => row.Data).Where(chapter => AllIn(chapter).Any())];
+
+    /// <summary>Lists a chapter's games, each with the text of its goal.</summary>
+    public static IEnumerable<(Cell Cell, string Goal)> AllIn(string chapter) =>
+        from cell in Book.Load(chapter).Cells
+        from state in cell.Bundles().Select(ControlBundle.StateOf)
+        let goal = (string?)(state?["goal"]?["text"] ?? state?["attack"]?["board"]?["goal"])
+        where goal is not null
+        select (cell, goal);
+
     public static ILocator ShowMe(ILocator panel) =>
         panel.GetByRole(AriaRole.Button, new() { Name = "Show me", Exact = true });
 

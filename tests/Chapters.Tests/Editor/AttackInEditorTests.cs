@@ -1,6 +1,5 @@
 using System.Text.Json.Nodes;
 using Chapters.Tests.Controls;
-using Fundamentals.Notebooks.Controls;
 using Fundamentals.Notebooks.Documents;
 using Microsoft.Playwright;
 
@@ -68,32 +67,24 @@ public sealed class AttackInEditorTests
     }
 
     [Theory]
-    [InlineData("12-messages.ipynb", "deployment-attack debit-attack key-attack")]
-    [InlineData("15-caches.ipynb", "old-price-attack poison-attack limited-chart clear-attack")]
-    [InlineData("16-transactions.ipynb", "stock-attack write-skew-run deadlock")]
-    public async Task Rounds_OfAChapter_CanEachBeWon(string chapter, string cellIds)
+    [MemberData(nameof(PlayedRound.Chapters), MemberType = typeof(PlayedRound))]
+    public async Task Rounds_OfAChapter_CanEachBeWon(string chapter)
     {
-        var rounds = (
-            from cell in Book.Load(chapter).Cells
-            where cellIds.Split(' ').Contains(cell.Id)
-            from state in cell.Bundles().Select(ControlBundle.StateOf)
-            let goal = (string?)(state?["goal"]?["text"] ?? state?["attack"]?["board"]?["goal"])
-            where goal is not null
-            select (Cell: cell, Goal: goal)).ToList();
         await using var server = new CodeServer();
         await server.InstallAsync();
         server.KeepUnfolded(chapter);
         var window = await server.OpenAsync(chapter);
         await window.TrustAsync();
 
-        foreach (var (cell, goal) in rounds)
+        // A game that answers a prediction has no output until its cell has run.
+        await window.CommandAsync("Notebook: Run All");
+        await window.SavedAsync(chapter, notebook => notebook.Cells.Last(NotebookRunner.IsRunnable).ExecutionCount > 0);
+        foreach (var (cell, goal) in PlayedRound.AllIn(chapter))
         {
             var found = await window.ScrollToAsync(window.Text.Locator("control-panel", new() { HasText = goal }));
             await found.EvaluateAsync("(panel, id) => panel.dataset.round = id", cell.Id);
             Assert.True(await PlayedRound.TryToWinAsync(window.Text.Locator($"[data-round={cell.Id}]"), cell));
         }
-
-        Assert.Equal(cellIds.Split(' '), rounds.Select(round => round.Cell.Id));
     }
 
     private static async Task WriteNotebookAsync(string path, string game)
