@@ -69,19 +69,10 @@ internal sealed class AttackCosts(IPage page, BrowserCpu cpu)
             var page = await browser.NewPageAsync(new() { ReducedMotion = ReducedMotion.Reduce });
             page.SetDefaultTimeout(PatienceMs);
             await page.AddInitScriptAsync(HoldVerdicts);
-            var costs = new AttackCosts(page, cpu);
-            await costs.OpenAsync(new Uri(new Uri(book), $"{edit.Chapter}.html"));
-            await costs.MeasureAsync(edit);
+            await BookPage.OpenAsync(page, new Uri(new Uri(book), $"{edit.Chapter}.html"));
+            await new AttackCosts(page, cpu).MeasureAsync(edit);
             await page.CloseAsync();
         }
-    }
-
-    private async Task OpenAsync(Uri chapter)
-    {
-        await page.GotoAsync(chapter.AbsoluteUri);
-        var neverAsk = page.GetByRole(AriaRole.Button, new() { Name = "Never ask" }).First;
-        if (await neverAsk.IsVisibleAsync())
-            await neverAsk.ClickAsync();
     }
 
     private async Task MeasureAsync(Edit edit)

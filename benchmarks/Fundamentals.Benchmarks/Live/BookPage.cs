@@ -7,6 +7,15 @@ namespace Fundamentals.Benchmarks.Live;
 /// <summary>Measurements of an open page of the book.</summary>
 internal static class BookPage
 {
+    /// <summary>Opens a chapter with its predictions turned off, so that they hide no round.</summary>
+    internal static async Task OpenAsync(IPage page, Uri chapter)
+    {
+        await page.GotoAsync(chapter.AbsoluteUri);
+        var neverAsk = page.GetByRole(AriaRole.Button, new() { Name = "Never ask" }).First;
+        if (await neverAsk.IsVisibleAsync())
+            await neverAsk.ClickAsync();
+    }
+
     // The bare engine, without the course's libraries or the page's own work.
     internal static async Task<double> OnePlusOneAsync(IPage page) => await page.EvaluateAsync<double>("""
         () => new Promise(done => {

@@ -80,10 +80,7 @@ internal sealed class MapCosts(IPage page, ILocator panel)
     {
         var page = await browser.NewPageAsync(new() { ReducedMotion = ReducedMotion.Reduce });
         page.SetDefaultTimeout(PatienceMs);
-        await page.GotoAsync(chapter.AbsoluteUri);
-        var neverAsk = page.GetByRole(AriaRole.Button, new() { Name = "Never ask" }).First;
-        if (await neverAsk.IsVisibleAsync())
-            await neverAsk.ClickAsync();
+        await BookPage.OpenAsync(page, chapter);
         var costs = new MapCosts(page, page.Locator($".cell[data-key='{cell}'] > .outputs control-panel"));
         await costs.MoveThereAndBackAsync();
         return costs;
