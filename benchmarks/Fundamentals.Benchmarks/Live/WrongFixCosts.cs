@@ -25,7 +25,7 @@ internal sealed class WrongFixCosts(IPage page, ILocator design, ILocator panel,
         ("tour", "payment", "payment"),
         ("02-cap", "crash-attack", "quorum-store"),
         ("03-pacelc", "card-attack", "card-design"),
-        ("04-consistency-models", "routing-attack", "routing-design"),
+        ("04-consistency-models", "sticky-attack", "sticky-design"),
     ];
 
     private int _edits;
