@@ -474,11 +474,12 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
     public async Task Lease_CheckedAgainAfterThePause_IsNotGreen()
     {
         const string Write = "worker.Send(";
-        const string Check = "if (worker.Now >= leaseExpiry - 100.Milliseconds) return \"gives up\";";
+        const string Check = "if (worker.Now >= leaseExpiry) return \"gives up\";";
+        await chapter.RunAsync(chapter.Source("set-status").Edit(Write, Check + Write));
 
-        var verdict = await chapter.JudgeAsync("set-status", Write, Check + Write, "pause-length");
+        var verdict = await chapter.JudgeAsync(chapter.Source("unfenced"), "pause-length");
 
-        await chapter.RunCellsAsync("set-status");
+        await chapter.RunCellsAsync("set-status", "unfenced");
         Assert.Equal("unclear", verdict);
     }
 

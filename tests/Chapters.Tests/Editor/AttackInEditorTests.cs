@@ -70,11 +70,12 @@ public sealed class AttackInEditorTests
     [MemberData(nameof(PlayedRound.Chapters), MemberType = typeof(PlayedRound))]
     public async Task Rounds_OfAChapter_CanEachBeWon(string chapter)
     {
-        await using var server = new CodeServer();
+        await using var server = new CodeServer { IsTrusted = true };
         await server.InstallAsync();
         server.KeepUnfolded(chapter);
         var window = await server.OpenAsync(chapter);
-        await window.TrustAsync();
+        await window.Row("Continue").WaitForAsync();
+        await window.WaitForKernelAsync();
 
         // A game that answers a prediction has no output until its cell has run.
         await window.CommandAsync("Notebook: Run All");

@@ -275,7 +275,7 @@ public sealed class ExtensionTests
         await window.CommandAsync("Focus on Course View");
         // The code command has copied the checkout's progress, so the row may have a tick.
         await window.Row("00 Start here,").ClickAsync();
-        await (await window.ScrollToAsync(window.Line("void RunSharedCart"))).ClickAsync();
+        await (await window.ScrollToAsync(window.Line("void RetryingPrimary"))).ClickAsync();
         await keys.PressAsync("Control+End");
         await keys.TypeAsync("\nnew Simulation(1).");
         await page.Locator(".suggest-widget .monaco-list-row", new() { HasText = "AddNode" }).First.WaitForAsync();
