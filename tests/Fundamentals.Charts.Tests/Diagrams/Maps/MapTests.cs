@@ -17,8 +17,7 @@ public sealed class MapTests
     {
         foreach (var (seed, sim, diagram) in SeededMaps())
         {
-            var beats = Enumerable.Range(0, ShownMap.BeatsOf(diagram).Count).Cast<int?>().Append(null);
-            foreach (var map in beats.Select(beat => new ShownMap(diagram, beat)))
+            foreach (var map in EveryBeatOf(diagram))
             {
                 foreach (var node in sim.Trace.Nodes)
                 {
@@ -58,11 +57,11 @@ public sealed class MapTests
     }
 
     [Fact]
-    public void NoLabel_CoversAnotherOrABox()
+    public void NoLabel_CoversAnotherOrABoxAtAnyBeat()
     {
-        foreach (var (seed, _, diagram) in SeededMaps())
+        var beats = SeededMaps().SelectMany(run => EveryBeatOf(run.Diagram), (run, map) => (run.Seed, map.Tiles));
+        foreach (var (seed, tiles) in beats)
         {
-            var tiles = new ShownMap(diagram).Tiles;
             foreach (var (index, tile) in tiles.Index())
             {
                 Assert.True(tile.Box is { Left: >= 0, Right: <= Canvas.UsualWidth }, $"Seed {seed}: {tile.Texts[0]}");
@@ -100,6 +99,17 @@ public sealed class MapTests
         Assert.Equal(["Bob", "sees old"], map["Bob"].Texts);
         Assert.Single(map.Texts, "on its way");
         Assert.Equal(120.Milliseconds, map.Time);
+    }
+
+    [Fact]
+    public void SearchsFailure_IsDrawnAsAMapFromItsTrace()
+    {
+        var search = FaultSearch.Run(sim => Run(AddShop(sim, ["Paris", "Oslo"], quorum: 1)));
+
+        var map = new ShownMap(Lifelines.Of(search.Trace, "Bob misses the write", OnMap));
+
+        Assert.Equal(["Bob", "sees old"], map["Bob"].Texts);
+        Assert.Equal("old", map["Oslo"].Texts[1]);
     }
 
     [Fact]
@@ -188,6 +198,11 @@ public sealed class MapTests
         Assert.Contains("OpensOnMap", Assert.Throws<InvalidOperationException>(timeline.ToLoopingSvg).Message);
     }
 
+    // The last one is the still picture.
+    private static IEnumerable<ShownMap> EveryBeatOf(Diagram diagram) =>
+        Enumerable.Range(0, ShownMap.BeatsOf(diagram).Count).Cast<int?>().Append(null)
+            .Select(beat => new ShownMap(diagram, beat));
+
     private static List<(ulong Seed, Simulation Sim, Diagram Diagram)> SeededMaps()
     {
         var maps = Enumerable.Range(1, Seeds)
@@ -222,10 +237,12 @@ public sealed class MapTests
         return Run(sim);
     }
 
+    private static Simulation Shop(string[] replicas, int quorum, int bobStartsMs = 100) =>
+        AddShop(new(seed: 1, latency: 10.Milliseconds, timeout: 200.Milliseconds), replicas, quorum, bobStartsMs);
+
     // Ann writes to every replica, each 10 ms farther away than the one before. Bob reads the last one.
-    private static Simulation Shop(string[] replicas, int quorum, int bobStartsMs = 100)
+    private static Simulation AddShop(Simulation sim, string[] replicas, int quorum, int bobStartsMs = 100)
     {
-        var sim = new Simulation(seed: 1, latency: 10.Milliseconds, timeout: 200.Milliseconds);
         var ann = sim.AddUser("Ann", async app =>
         {
             var pending = replicas.Select(replica => app.Call<string>(replica, "new")).ToList();
