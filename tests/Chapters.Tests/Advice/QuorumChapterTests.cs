@@ -96,15 +96,15 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     }
 
     [Theory]
-    [InlineData("Frankfurt", "forever", false)]
-    [InlineData("Washington DC", "forever", false)]
-    [InlineData("Tokyo", "0 ms", false)]
-    [InlineData("Tokyo", "200 ms", true)]
-    public async Task Round3_GoesBackward_OnlyIfTheSecondQuorumLacksTheFreeze(string city, string delay, bool isWon)
+    [InlineData("Frankfurt", "Washington DC", false)]
+    [InlineData("Washington DC", "Washington DC", false)]
+    [InlineData("Tokyo", "Tokyo", false)]
+    [InlineData("Tokyo", "Washington DC", true)]
+    public async Task Round3_GoesBackward_OnlyIfTheSecondQuorumLacksTheFreeze(string city, string delayed, bool isWon)
     {
         await chapter.RunCellsAsync("strict-design", "strict-attack");
 
-        var moved = await chapter.MoveAsync(("Delay to Washington", delay), ("Second try in", city));
+        var moved = await chapter.MoveAsync(("Delay to", delayed), ("Second try in", city));
 
         Assert.Equal(isWon, moved.IsGoalMet);
     }
@@ -114,7 +114,9 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     [InlineData("r: 2", "r: 3", "unclear")]
     [InlineData("return card;", "await WriteCard(checkout, card, w: 1); return card;", "breakable")]
     [InlineData("return card;", "_ = WriteCard(checkout, card, w: 2); return card;", "breakable")]
+    [InlineData("return card;", "await checkout.Delay(50.Milliseconds); return card;", "breakable")]
     [InlineData("return card;", "await checkout.Delay(5.Minutes); return card;", "breakable")]
+    [InlineData("return card;", "try { await WriteCard(checkout, card, w: 2); } catch { } return card;", "breakable")]
     [InlineData("return card;", "return new Copy(\"unknown\", 0);", "unclear")]
     [InlineData("return card;", "return new Copy(\"active\", 0);", "unclear")]
     public async Task Round3_WithoutBlockingReadRepair_IsNotGreen(string find, string replacement, string verdict) =>
