@@ -15,8 +15,8 @@ public sealed partial class LiveWorkshopTests(LiveEngine engine)
 {
     private const int LegiblePx = 18;
 
-    /// <summary>This picture is too tall for that, and the plans leave out its section of chapter 16.</summary>
-    private const string UnplannedCell = "write-skew-run";
+    /// <summary>Chapter 16's tall transaction timelines have a row for each statement. See workshop.md.</summary>
+    private const int TransactionsPx = 14;
 
     /// <summary>Only a crowded attack's lesson may wait below the edge.</summary>
     private const string IsCutOff = """
@@ -76,22 +76,21 @@ public sealed partial class LiveWorkshopTests(LiveEngine engine)
             if (await panel.CountAsync() == 0)
                 continue;
             var key = await panel.EvaluateAsync<string>("(panel) => panel.closest('.cell').dataset.key");
-            if (key == UnplannedCell)
-                continue;
-            await CheckAsync(key);
+            var leastPx = key is "stock-attack" or "write-skew-run" ? TransactionsPx : LegiblePx;
+            await CheckAsync(key, leastPx);
             if (played.Add(key) && await PlayedRound.TryToWinAsync(panel, cells.Single(cell => cell.Id == key)))
-                await CheckAsync($"{key}, won,");
+                await CheckAsync($"{key}, won,", leastPx);
         }
 
         Assert.True(problems.Count == 0, string.Join('\n', problems));
         Assert.Empty(open.Problems);
 
-        async Task CheckAsync(string name)
+        async Task CheckAsync(string name, int leastPx)
         {
             await Expect(panel).Not.ToHaveAttributeAsync("aria-busy", "true");
             await open.Page.EvaluateAsync(NextPaint);
             var sizePx = await panel.EvaluateAsync<double>(SmallestLabel);
-            if (sizePx < LegiblePx)
+            if (sizePx < leastPx)
                 problems.Add($"{name} has labels of {sizePx:0.0} px on step {await open.PlaceAsync()}");
             if (await panel.EvaluateAsync<bool>(IsCutOff))
                 problems.Add($"{name} is cut off on step {await open.PlaceAsync()}");
