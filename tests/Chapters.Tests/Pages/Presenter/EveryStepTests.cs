@@ -75,8 +75,10 @@ public sealed partial class EveryStepTests(WrittenBook book)
             const boxes = [article, ...visible("pre, .prose .scroll, .out-html")];
             if (boxes.some((box) => box.scrollWidth > box.clientWidth + 1)) report("is too wide");
             if (article.scrollHeight > article.clientHeight + 1) {
-              scrolling.add(place.split(".")[0]);
-              if (!visible(".code, .outputs").length) report("has text that scrolls");
+              // A listing comes back for its "Change one thing", and counts once.
+              const [tall] = visible(".code, .outputs");
+              if (tall) scrolling.add(tall.closest(".cell").dataset.key);
+              else report("has text that scrolls");
               if (isPrediction || visible("control-panel").length) report("has a vote or control that scrolls");
             }
 
