@@ -83,6 +83,9 @@ internal sealed class AttackCosts(IPage page, BrowserCpu cpu)
         var code = original!.Replace(edit.Find, edit.Replacement, StringComparison.Ordinal);
         if (edit.AlsoChange is var (find, replacement))
             code = code.Replace(find, replacement, StringComparison.Ordinal);
+
+        // A link to a cell unfolds Going deeper.
+        await design.EvaluateAsync("(cell) => location.hash = cell.id");
         await design.Locator(".edit").ClickAsync();
         List<double> seconds = [];
         for (var round = 0; round < Rounds; round++)
