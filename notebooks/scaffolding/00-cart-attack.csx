@@ -16,16 +16,21 @@ void ShareCart(Simulation sim)
         db.Map("cart?", () => onRight ?? "nothing");
         db.Show(() => NodeState.Replica(onRight));
     });
-    sim.AddUser("Ann", async ann =>
+    var ann = sim.AddUser("Ann", async ann =>
     {
         await ann.Call("left", "1 book");
         await ann.Delay(8.Milliseconds);
         await ann.Call("left", "2 books");
         return "saves her cart";
     });
-    var bob = sim.AddUser("Bob", after: 20.Milliseconds,
-        async user => $"sees {await user.Call("right", "cart?")}");
-    sim.Never("Bob sees fewer than 2 books", () => bob.Result is "sees 1 book" or "sees nothing");
+    var isSaved = false;
+    var bob = sim.AddUser("Bob", after: 20.Milliseconds, async user =>
+    {
+        isSaved = ann.Result == "saves her cart";
+        return $"sees {await user.Call("right", "cart?")}";
+    });
+    sim.Never("Bob sees fewer than 2 books",
+        () => isSaved && bob.Result is "sees 1 book" or "sees nothing");
     sim.RunFor(10.Seconds);
 }
 

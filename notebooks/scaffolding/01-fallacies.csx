@@ -24,7 +24,8 @@ void MapLookup(Simulation sim, Service app) => app.MapGet("/pay/{id}", request =
 void RunCheckout(Simulation sim, Func<Caller, string, Task<PaymentResult>> pay)
 {
     sim.Network.Options = new() { Latency = 90.Milliseconds };
-    var shop = sim.AddUser("shop", async shop => $"reports {await pay(shop, "P7")}");
+    var paymentId = NetworkAttack.Vary("P7", "P31");
+    var shop = sim.AddUser("shop", async shop => $"reports {await pay(shop, paymentId)}");
     sim.AddDurableService("payment", app =>
     {
         var charges = new List<string>();
@@ -43,7 +44,7 @@ void RunCheckout(Simulation sim, Func<Caller, string, Task<PaymentResult>> pay)
         () => Reports(PaymentResult.Declined) && GetCharges(sim).Count > 0);
     sim.Never("Ann is charged twice", () => GetCharges(sim).Count > 1);
     sim.Never("Ann gets the book without paying",
-        () => Reports(PaymentResult.Paid) && GetCharges(sim).Count == 0);
+        () => Reports(PaymentResult.Paid) && !GetCharges(sim).Contains(paymentId));
     sim.Eventually("Ann can pay", () => Reports(PaymentResult.Paid) || HasFault());
     sim.RunFor(1.Minutes);
 }
@@ -52,6 +53,7 @@ var checkoutAttack = new AttackOptions
 {
     Goal = "Take Ann's money, but make the shop tell her “Payment failed”.",
     Faults = [FaultKind.Loss, FaultKind.Delay],
+    Without = [FaultKind.Duplicate],
     OneFaultAtATime = true,
     Lessons =
     [

@@ -80,6 +80,46 @@ string? ResultOf(Simulation sim, string name) => sim.Clients.First(app => app.Na
 bool IsRobbed(Simulation sim) =>
     ResultOf(sim, "Ann") == IsTold && ResultOf(sim, "Checkout") == Approves;
 
+// A request may fail unless all the faults strike one replica. An isolated city takes its
+// customers with it.
+bool MayFail(Simulation sim)
+{
+    var faults = sim.Faults.Schedule.Faults.Select(scheduled => scheduled.Fault).ToList();
+    var struck = faults.SelectMany(fault => fault.Nodes.Concat(fault.Others)).Intersect(cities);
+    return struck.Count() > 1 || faults.Exists(fault => fault.Kind is FaultKind.Isolate);
+}
+
+// In every round, a design must keep serving without any one replica.
+void RequireService(Simulation sim)
+{
+    foreach (var app in sim.Clients)
+    {
+        var name = app.Name == "Checkout" ? "The checkout" : app.Name;
+        sim.Never($"{name} gets an error",
+            () => app is { IsFinished: true, IsServed: false } && !MayFail(sim));
+    }
+    sim.Eventually("everyone gets an answer",
+        () => sim.Clients.All(app => app.IsFinished) || MayFail(sim));
+}
+
+// Refusing every card would stop the thief too, so Ann also shops on a day without a freeze.
+void AddFreezeOrPurchase(
+    Simulation sim, Func<Client, Task> freeze, Func<Client, Task<Copy>> check, bool isFrozen)
+{
+    if (isFrozen)
+    {
+        AddFreezeThenPay(sim, freeze, check, afterMs: 50);
+        sim.Never("Ann is told “Frozen”, but your order is approved", () => IsRobbed(sim));
+    }
+    else
+    {
+        AddCaller(sim, "Checkout", "Frankfurt", async app => Decide((await check(app)).Value));
+    }
+    var expected = isFrozen ? Refuses : Approves;
+    sim.Eventually(isFrozen ? "the checkout sees the freeze" : "an active card is approved",
+        () => ResultOf(sim, "Checkout") == expected || MayFail(sim));
+}
+
 LifelinePeriod WaitOf(Client app)
 {
     var own = app.Simulation.Trace.Events.Where(e => e.Node == app.Name);

@@ -19,18 +19,25 @@ record Save(string Address);
 record Load;
 
 // The databases of rounds 1 and 2, which differ in how the primary passes a write on.
-void AddDatabases(Simulation sim, string[] replicas, Func<Service, Copy, Task> replicate)
+// Returns what tells whether a page shows the address that the primary has saved.
+Func<Client, bool> AddDatabases(
+    Simulation sim, string[] replicas, Func<Service, Copy, Task> replicate)
 {
+    // On another day, the log is longer, and the primary completes each address.
+    var (position, postcode) = NetworkAttack.Vary((41, ""), (96, ", Berlin"));
+    string? savedAddress = null;
     sim.Network.Options = new() { Latency = 5.Milliseconds };
     foreach (var name in replicas.Prepend("Primary"))
         sim.AddDurableService(name, StartDatabase);
+    return user => user.Result == $"shows {savedAddress}";
 
     void StartDatabase(Service db)
     {
-        var held = new Copy("Elm St", Version: 41);
+        var held = new Copy("Elm St", position);
         db.Map(async (Write write) =>
         {
-            var saved = new Copy(write.Value, held.Version + 1);
+            var saved = new Copy(write.Value + postcode, held.Version + 1);
+            savedAddress = saved.Value;
             held = saved;
             await replicate(db, saved);
             return saved;
@@ -47,16 +54,31 @@ void AddDatabases(Simulation sim, string[] replicas, Func<Service, Copy, Task> r
 
 bool HasFault(Simulation sim) => sim.Faults.Schedule.Faults.Count > 0;
 
+// Lists the databases that a run's faults strike. A copy that goes astray counts as its replica's.
+List<string> ListStruck(Simulation sim)
+{
+    IEnumerable<string> StruckBy(Fault fault)
+    {
+        if (fault.Kind is FaultKind.Crash)
+            return fault.Nodes;
+        var names = fault.Nodes.Concat(fault.Others).Intersect(sim.Trace.Nodes).ToList();
+        return names.Count == 2 ? names.Except(["Primary"]) : names;
+    }
+    return [.. sim.Faults.Schedule.Faults.SelectMany(each => StruckBy(each.Fault)).Distinct()];
+}
+
 void VisitProfile(Simulation sim, Func<Client, Task<string>> visit)
 {
-    AddDatabases(sim, ["Replica"], (primary, copy) =>
+    var showsSaved = AddDatabases(sim, ["Replica"], (primary, copy) =>
     {
         primary.Send("Replica", copy);
         return Task.CompletedTask;
     });
     var ann = sim.AddUser("Ann's server", visit);
     sim.Never("Ann's edit vanishes", () => ann.Result == "shows Elm St");
-    sim.Eventually("Ann sees her new address", () => ann.Result == "shows Oak St" || HasFault(sim));
+    bool AreOnlyCopiesStruck() => sim.Faults.Schedule.Faults
+        .All(each => each.Fault is { Nodes: ["Primary"], Others: ["Replica"] });
+    sim.Eventually("Ann sees her new address", () => showsSaved(ann) || !AreOnlyCopiesStruck());
     sim.RunFor(2.Minutes);
 }
 

@@ -21,8 +21,16 @@ void FailOverToWest(Simulation sim)
     });
     sim.AddDurableService("East 2", db =>
     {
-        db.Map(Lamp, () => { onEast2 = Lamp; });
-        db.Map("your log?", () => onEast2);
+        var followsWest = false;
+        db.Map(Lamp, () =>
+        {
+            onEast2 = followsWest ? throw new UnavailableException("West is taking over.") : Lamp;
+        });
+        db.Map("your log?", () =>
+        {
+            followsWest = true;
+            return onEast2;
+        });
         db.Show(() => Describe(onEast2, isPrimary: false));
     });
     sim.AddDurableService("West", db =>
@@ -43,7 +51,11 @@ void FailOverToWest(Simulation sim)
     });
     sim.Never("the new primary lacks a confirmed order",
         () => ann.Result == "sees “Confirmed”" && hasWestTakenOver && onWest != Lamp);
-    sim.Eventually("West replaces a silent primary", () => hasWestTakenOver || !isEast1Silent);
+    bool MayMissEast2() => sim.Faults.Schedule.Faults.Any(each =>
+        each.Fault.Nodes.Concat(each.Fault.Others).Contains("East 2")
+        || each.Fault is { Nodes: ["West"], Others: [] });
+    sim.Eventually("West replaces a silent primary",
+        () => hasWestTakenOver || !isEast1Silent || MayMissEast2());
     sim.RunFor(10.Seconds);
 }
 

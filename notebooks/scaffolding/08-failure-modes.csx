@@ -84,7 +84,6 @@ void AttackPage(Func<Service, SimpleBreaker, Task> render) => Interact(ui =>
     ui.Outcome($"{lost:N0}", lost > 0 ? OutcomeKind.Harm : OutcomeKind.Safe, "lost");
     ui.AttackGoal("Lose 1,000 customers, despite the timeout and the breaker.", lost >= 1000,
         success: "The workers can't keep up, and customers leave after waiting 2 s.");
-    ui.NeverFixed("Nothing limits the wait in the queue, so more customers can still fill it.");
     var title = $"The shop loses {(lost == 0 ? "no" : $"{lost:N0}")} customers, "
         + $"and the breaker {(breaker.HasOpened ? "opens" : "never opens")}";
     return () => playback.Draw(title, 40.Seconds, maxRate: 120, maxQueue: 1000,

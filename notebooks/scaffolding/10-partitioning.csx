@@ -170,6 +170,39 @@ double MeasureImbalance(List<RingPoint> points)
     return Math.Round(shares.Values.Max() * shares.Count, 2);
 }
 
+// What a node can really handle, in requests per second. No edit of a design changes that.
+const int NodeCapacity = 4000;
+
+// Charts one request rate for each node.
+Picture DrawRates(IReadOnlyList<string> nodes, IReadOnlyList<int> rates, int limit, int axisEnd)
+{
+    ColumnLayer[] layers =
+    [
+        new("within capacity", Palette.Success, rates.Select(rate => rate > limit ? 0 : rate)),
+        new("overloaded", Palette.Harm, rates.Select(rate => rate > limit ? rate : 0)),
+    ];
+    var overloaded = rates.Count(rate => rate > limit);
+    var title = overloaded == 0 ? "No node is overloaded"
+        : $"{overloaded} of {rates.Count} nodes {(overloaded == 1 ? "is" : "are")} overloaded";
+    return ColumnChart.Of(title, new("load", "requests/s") { Covers = [axisEnd] }, "node", nodes,
+        layers.Where(layer => layer.Counts.Sum() > 0), ("what a node can handle", limit));
+}
+
+// The rule of rounds 2 to 4.
+DesignCase JudgeRates(string situation, IReadOnlyList<string> nodes, IReadOnlyList<int> rates)
+{
+    var (node, rate) = nodes.Zip(rates).MaxBy(each => each.Second);
+    var harm = $"{node} gets {rate:N0} requests per second, and it can handle {NodeCapacity:N0}";
+    return new(situation, rate > NodeCapacity ? harm : null,
+        () => DrawRates(nodes, rates, NodeCapacity, axisEnd: rate));
+}
+
+int[] CountCarts(IPartitioner cluster)
+{
+    var carts = KeyLoad.Of(cluster, keys).Nodes.ToDictionary(each => each.Node, each => each.Keys);
+    return [.. cluster.Nodes.Select(node => carts.GetValueOrDefault(node))];
+}
+
 // Counts and charts each node's requests: one for every cart, plus the given ones.
 class NodeLoad(string node)
 {

@@ -1,5 +1,6 @@
 // A service's connection to a real SQLite database, in which every call is a round trip.
 record Query(FormattableString Sql) { public override string ToString() => "SELECT"; }
+record ListQuery(FormattableString Sql) { public override string ToString() => "SELECT"; }
 record Found(long Rows) { public override string ToString() => $"{Rows} found"; }
 record Commit(FormattableString[] Statements)
 {
@@ -12,17 +13,37 @@ class Db(Service app)
     public async Task<long> Count(FormattableString sql) =>
         (await app.Call<Found>("Database", new Query(sql))).Rows;
 
+    // Returns the first column of every row.
+    public Task<string[]> List(FormattableString sql) =>
+        app.Call<string[]>("Database", new ListQuery(sql));
+
     // Runs the statements in one transaction. A duplicate key rolls it back, and returns false.
     public async Task<bool> TryCommit(params FormattableString[] statements) =>
         await app.Call<string>("Database", new Commit(statements)) == "OK";
 }
 
+string[] ListRows(Worker sqlite, FormattableString sql)
+{
+    var joined = System.Runtime.CompilerServices.FormattableStringFactory.Create(
+        $"WITH found (value) AS ({sql.Format}) SELECT group_concat(value, char(10)) FROM found",
+        sql.GetArguments());
+    return sqlite.ExecuteScalar<string>(joined)?.Split('\n') ?? [];
+}
+
 void AddDatabase(Simulation sim, Worker sqlite, Func<string> describe)
 {
     var state = describe();
+    var lists = new Dictionary<string, string[]>();
     sim.AddDurableService("Database", db =>
     {
         db.Map((Query query) => new Found(sqlite.ExecuteScalar<long>(query.Sql)));
+        db.Map((ListQuery query) => // A job that polls gets the same rows until the next commit.
+        {
+            var sql = query.Sql.ToString();
+            if (!lists.ContainsKey(sql))
+                lists[sql] = ListRows(sqlite, query.Sql);
+            return lists[sql];
+        });
         db.Map((Commit commit) =>
         {
             try
@@ -34,6 +55,7 @@ void AddDatabase(Simulation sim, Worker sqlite, Func<string> describe)
             {
                 return "duplicate key";
             }
+            lists.Clear();
             state = describe();
             return "OK";
         });
@@ -42,40 +64,61 @@ void AddDatabase(Simulation sim, Worker sqlite, Func<string> describe)
 }
 
 // The opening game.
-void AddCheckout(Simulation sim, Func<Service, string, Task> checkout) =>
-    sim.AddService("Shop", app => app.Map("buy", () => checkout(app, "order 1")));
+record Buy(string OrderId) { public override string ToString() => "buy"; }
 
-void AddWarehouse(Simulation sim, Action ship) =>
+void AddWarehouse(Simulation sim, List<string> shipped) =>
     sim.AddService("Warehouse", app => app.Map(async (Deliver message) =>
     {
         await app.Delay(10.Milliseconds);
-        ship();
+        shipped.Add($"{message.Body}");
         app.Note("ships the book");
         await app.Delay(5.Milliseconds);
         app.Send("Queue", new Acknowledge(message.Number));
     }));
 
-void RunDeployment(Simulation sim, Func<Service, string, Task> checkout)
+void RunDeployment(
+    Simulation sim, Func<Service, string, Task> checkout, Action<Service>? startup = null)
 {
     sim.Network.Options = new() { Latency = 5.Milliseconds };
-    using var sqlite = Worker.Start("CREATE TABLE orders (id TEXT PRIMARY KEY);");
-    var (isSaved, isShipped) = (false, false);
+    using var sqlite = Worker.Start("""
+        CREATE TABLE orders (id TEXT PRIMARY KEY);
+        CREATE TABLE outbox (id INTEGER PRIMARY KEY, message TEXT);
+        """);
+    string[] saved = [];
+    List<string> shipped = [], confirmed = [];
     AddDatabase(sim, sqlite, () =>
     {
-        isSaved = sqlite.ExecuteScalar<long>($"SELECT COUNT(*) FROM orders") > 0;
-        return isSaved ? "order 1" : "no orders";
+        saved = ListRows(sqlite, $"SELECT id FROM orders");
+        return string.Join(", ", saved.DefaultIfEmpty("no orders"));
     });
-    AddCheckout(sim, checkout);
-    sim.AddNode("Queue", new MessageQueue("Warehouse"));
-    AddWarehouse(sim, ship: () => isShipped = true);
-    sim.AddUser("Ann", async ann =>
+    sim.AddService("Shop", app =>
     {
-        await ann.Call("Shop", "buy");
-        return "has ordered";
+        app.Map((Buy buy) => checkout(app, buy.OrderId));
+        startup?.Invoke(app);
     });
-    sim.Eventually("every saved order ships", () => isShipped || !isSaved);
-    sim.Eventually("every shipped order is saved", () => isSaved || !isShipped);
-    sim.Eventually("Ann can order", () => isSaved || sim.Faults.Schedule.Faults.Count > 0);
+    sim.AddNode("Queue", new MessageQueue("Warehouse"));
+    AddWarehouse(sim, shipped);
+
+    var customers = NetworkAttack.Vary<string[]>(["Ann"], ["Ann", "Bob"]);
+    foreach (var (index, name) in customers.Index())
+    {
+        sim.AddUser(name, after: (100 * index).Milliseconds, async customer =>
+        {
+            var orderId = $"order {index + 1}";
+            await customer.Call("Shop", new Buy(orderId));
+            confirmed.Add(orderId);
+            return "has ordered";
+        });
+    }
+
+    // A relay can race with a checkout that publishes too, but it mustn't go on forever.
+    bool HasFault() => sim.Faults.Schedule.Faults.Count > 0;
+    sim.Never("an order ships again and again",
+        () => shipped.Count > 2 * customers.Length && !HasFault());
+    sim.Eventually("every saved order ships", () => saved.All(shipped.Contains));
+    sim.Eventually("every shipped order is saved", () => shipped.All(saved.Contains));
+    sim.Eventually("every confirmed order is saved", () => confirmed.All(saved.Contains));
+    sim.Eventually("everyone can order", () => confirmed.Count == customers.Length || HasFault());
     sim.RunFor(10.Seconds);
 }
 

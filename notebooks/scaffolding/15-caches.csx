@@ -122,15 +122,15 @@ Simulation RunNoon(Action<Service> webServer, int mayaStartsAtMs)
     return sim;
 }
 
-void RunPriceChange(Simulation sim, Action<Service> webServer) =>
-    RunPriceChange(sim, webServer, annAt: 4.Minutes, annsVisits: 1);
-
-// Bob's visit finds the cache empty, and Ann's comes after Maya has been told “saved”.
-void RunPriceChange(Simulation sim, Action<Service> webServer, TimeSpan annAt, int annsVisits)
+// Bob's visit finds the cache empty, and Ann's comes after Maya's change. On a busy day, the
+// commit is slow, Cleo reads during it, and Ann comes at once, so a short TTL is no fix.
+void RunPriceChange(Simulation sim, Action<Service> webServer, bool isBusy = false)
 {
+    var newEuros = isBusy ? 32 : 25;
+    var queries = 0;
+    TimeSpan? committedAt = null;
     sim.Network.Options = new() { Latency = 10.Milliseconds };
     sim.AddService("Server", webServer);
-    var queries = 0;
     sim.AddDurableService("Database", db =>
     {
         var held = new Price(20);
@@ -139,25 +139,75 @@ void RunPriceChange(Simulation sim, Action<Service> webServer, TimeSpan annAt, i
             queries++;
             return held;
         });
-        db.Map((SetPrice change) => { held = new Price(change.Euros); });
+        db.Map(async (SetPrice change) =>
+        {
+            if (isBusy)
+                await db.Delay(50.Milliseconds);
+            held = new Price(change.Euros);
+            committedAt ??= sim.Now;
+        });
         db.Show(() => NodeState.Replica($"{held}"));
     });
     sim.AddUser("Bob", bob => OpenPage(bob));
-    var maya = sim.AddUser("Maya", after: 100.Milliseconds, maya => ChangePrice(maya, euros: 25));
-    var isStale = false;
-    var ann = sim.AddUser("Ann", after: annAt, async ann =>
+    var maya = sim.AddUser("Maya", after: 100.Milliseconds, maya => ChangePrice(maya, newEuros));
+    if (isBusy)
+        sim.AddUser("Cleo", after: 130.Milliseconds, cleo => OpenPage(cleo));
+
+    // Even an error ends the change, if the server sends it after the commit.
+    bool IsChangeOver() => maya.IsServed is true || sim.Trace.Events.Any(e =>
+        e is { Kind: TraceKind.Send, Message: { From: "Server", To: "Maya" } answer }
+        && answer.Body is not Refusal { InjectedBy: not null } && e.At >= committedAt);
+
+    var (isStale, isCacheUseless) = (false, false);
+    TimeSpan[] pauses = isBusy ? [0.Seconds, 0.Seconds, 1.Seconds] : [0.Seconds];
+    var ann = sim.AddUser("Ann", after: isBusy ? 300.Milliseconds : 4.Minutes, async ann =>
     {
-        var (isSaved, page) = (maya.IsServed is true, "");
-        for (var visit = 0; visit < annsVisits; visit++)
+        var page = "";
+        foreach (var (visit, pause) in pauses.Index())
+        {
+            if (pause > TimeSpan.Zero)
+                await ann.Delay(pause);
+            var (isOver, queriesBefore) = (IsChangeOver(), queries);
             page = await OpenPage(ann);
-        isStale = isSaved && page != "sees 25 EUR";
+            isStale |= isOver && page != $"sees {newEuros} EUR";
+            isCacheUseless |= visit == 1 && queries > queriesBefore;
+        }
         return page;
     });
     bool HasFault() => sim.Faults.Schedule.Faults.Count > 0;
     sim.Never("Ann sees the old price", () => isStale);
-    sim.Never("the cache saves no query", () => queries > 2 && !HasFault());
-    sim.Eventually("Ann sees the new price", () => ann.Result == "sees 25 EUR" || HasFault());
-    sim.RunFor(annAt + 10.Seconds);
+    sim.Never("the cache saves no query", () => isCacheUseless && !HasFault());
+    sim.Eventually("Ann sees the new price",
+        () => ann.Result == $"sees {newEuros} EUR" || HasFault());
+    sim.RunFor(isBusy ? 10.Seconds : 4.Minutes + 10.Seconds);
+}
+
+// Maya changes the price on server A. However her request ends, server B must then show it.
+void RunSharedChange(Simulation sim, Action<Simulation> addServers)
+{
+    sim.Network.Options = new() { Latency = 10.Milliseconds };
+    sim.AddDurableService("Database", Database);
+    addServers(sim);
+    sim.AddUser("Bob", bob => OpenPage(bob, "Server B"));
+    var maya = sim.AddUser("Maya", after: 100.Milliseconds,
+        maya => ChangePrice(maya, euros: 32, "Server A"));
+    var (isStale, isCacheUseless) = (false, false);
+    int CountQueries() => sim.Trace.Events.Count(e => e.Message is { To: "Database" });
+    var ann = sim.AddUser("Ann", after: 3.Seconds, async ann =>
+    {
+        var isChanged = sim.StateOf<string>("Database") == "32 EUR" && maya.IsFinished;
+        var page = await OpenPage(ann, "Server B");
+        isStale = isChanged && page != "sees 32 EUR";
+        var queriesBefore = CountQueries();
+        await OpenPage(ann, "Server B");
+        isCacheUseless = CountQueries() > queriesBefore;
+        return page;
+    });
+    bool HasFault() => sim.Faults.Schedule.Faults.Count > 0;
+    sim.Never("Ann sees a stale price", () => isStale);
+    sim.Never("the cache saves no query", () => isCacheUseless && !HasFault());
+    sim.Eventually("Ann sees the new price", () => ann.Result == "sees 32 EUR" || HasFault());
+    sim.RunFor(10.Seconds);
 }
 
 AttackOptions CreateGame(Action<Service> webServer) => new()
@@ -167,8 +217,7 @@ AttackOptions CreateGame(Action<Service> webServer) => new()
     OnlyShortDelays = true,
     OneFaultAtATime = true,
     Spared = ["Ann", "Bob", "Maya"],
-    // A short TTL only shortens the harm, so Ann also comes right after the change.
-    OtherScenario = sim => RunPriceChange(sim, webServer, annAt: 1.Seconds, annsVisits: 2),
+    OtherScenario = sim => RunPriceChange(sim, webServer, isBusy: true),
     Picture = new()
     {
         Order = ["Ann", "Bob", "Maya", "Server", "Database"],

@@ -38,8 +38,10 @@ class BasketTransaction(Caller app)
         locked.Add($"row {title}");
     }
     public List<string> Bought { get; } = [];
+    public int CommitCount { get; private set; }
     public void Commit()
     {
+        CommitCount += locked.Count > 0 ? 1 : 0;
         Bought.AddRange(locked.Select(row => row["row ".Length..]));
         End("commit");
     }

@@ -28,5 +28,24 @@ Func<Diagram> ScheduleCheckouts(ControlPanel ui, Isolation level)
         : "The stock is wrong now, but can you raise it, from 1 back to 2?";
     ui.AttackGoal(task, hasRisen,
         success: $"{sales} copies are sold, and the stock says {db["stock"]}.");
+    NetworkAttack.Confirm(ui, SellInEveryOrder(level), "every order of two checkouts' statements");
     return () => TransactionTimeline.Of(db);
+}
+
+IEnumerable<DesignCase> SellInEveryOrder(Isolation level)
+{
+    const int Copies = 3;
+    int Sell(StoreTransaction checkout)
+    {
+        checkout.Write("stock", checkout.Read("stock") - 1);
+        return 1;
+    }
+
+    var runs = StatementOrders.Of<int>(level, [("stock", Copies)], ("Ann", Sell), ("Bob", Sell));
+    foreach (var (db, sales) in runs)
+    {
+        var isRight = db["stock"] == Copies - sales.Count;
+        yield return new("When two checkouts overlap", isRight ? null : "a sale is lost",
+            () => TransactionTimeline.Of(db));
+    }
 }

@@ -1,21 +1,29 @@
 namespace Fundamentals.Controls;
 
-/// <summary>How a design fares against all the attacks that its panel offers.</summary>
+/// <summary>How an edited design fares in its round.</summary>
 internal enum VerdictKind
 {
-    /// <summary>One of them wins.</summary>
+    /// <summary>An attack or a setting does harm.</summary>
     Breakable,
 
-    /// <summary>None that was tried wins.</summary>
+    /// <summary>The judge found no harm. Only this is green.</summary>
     Unbroken,
 
-    /// <summary>None wins, but that proves nothing.</summary>
+    /// <summary>No harm was found, but that proves nothing.</summary>
     Unclear,
 }
 
-/// <summary>The result of trying those attacks. See <c>Verdict</c> in state.ts.</summary>
-/// <param name="Kind">Whether one wins.</param>
-/// <param name="Text">
-/// What was tried, or why it proves nothing. It mentions a winning attack only if the reader may be unable to make it.
-/// </param>
-internal sealed record Verdict(VerdictKind Kind, string Text = "");
+/// <summary>The result of judging a design. See <c>Verdict</c> in state.ts.</summary>
+/// <param name="Kind">Whether it can be broken.</param>
+/// <param name="Text">The harm and what causes it, what was tried, or why that proves nothing.</param>
+internal sealed record Verdict(VerdictKind Kind, string Text = "")
+{
+    /// <summary>Gets whether the harm happens in a run without any fault.</summary>
+    public bool NeedsNoFault { get; init; }
+
+    /// <summary>Gets the label of each control in the setting that does the harm, or null.</summary>
+    public IReadOnlyDictionary<string, string>? Setting { get; init; }
+
+    /// <summary>Gets what draws a harm that no setting shows, or null.</summary>
+    public Func<object>? Draw { get; init; }
+}

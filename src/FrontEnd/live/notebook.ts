@@ -206,6 +206,11 @@ export class Notebook {
     return this.#shown.has(cell) && this.#shown.get(cell) !== this.nodeOf(cell).signature;
   }
 
+  /** Whether the cell and all that it depends on are as in the book. */
+  hasOriginalCode(cell: LiveCell): boolean {
+    return this.#originalSignatures.has(this.nodeOf(cell).signature);
+  }
+
   /** Whether the cell's output comes from the book's code alone. */
   showsOriginal(cell: LiveCell): boolean {
     return this.#originalSignatures.has(this.#shown.get(cell) ?? "");

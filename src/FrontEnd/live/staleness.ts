@@ -1,10 +1,14 @@
 // Marks outputs that an edit has made stale, and lets the reader compare a new result with the book's.
 import { element } from "../dom";
+import type { ControlPanel } from "../shared/controls/panel";
 import type { LiveCell } from "./cell";
 import type { Notebook } from "./notebook";
+import { panelsOf } from "./panels";
 
 /** How long typing must pause before the edit is analyzed. */
 const PAUSE_MS = 400;
+const OUT_OF_DATE = ["Out of date.", "This cell or one that it depends on has changed. Run it to update the result."] as const;
+const EDIT_IS_KEPT = ["Your edit is saved.", "The picture shows the book's code until you make a move or run the cell."] as const;
 
 export function markStaleOutputs(notebook: Notebook): void {
   const mark = throttled(() => notebook.cells.forEach((cell) => updateNotice(notebook, cell)));
@@ -40,8 +44,10 @@ function updateNotice(notebook: Notebook, cell: LiveCell): void {
   cell.root.classList.toggle("stale", isStale);
   cell.root.querySelector(":scope > .stale-notice")?.remove();
   if (!isStale) return;
-  outputs?.before(element("p", { className: "stale-notice" },
-    element("strong", {}, "Out of date."), " This cell or one that it depends on has changed. Run it to update the result."));
+  // After a reload, a round that the reader has fixed is waiting to be played, and nothing is wrong with it.
+  const isFixedRound = notebook.showsOriginal(cell) && panelsOf(cell).some((panel) => (panel as ControlPanel).wasFixed);
+  const [heading, advice] = isFixedRound ? EDIT_IS_KEPT : OUT_OF_DATE;
+  outputs?.before(element("p", { className: "stale-notice" }, element("strong", {}, heading), ` ${advice}`));
 }
 
 function updateComparison(notebook: Notebook, cell: LiveCell): void {

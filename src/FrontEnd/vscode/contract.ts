@@ -180,6 +180,7 @@ export type PanelKey = [cell: string, panel: number];
 export type ControlRequest =
   | { type: "move"; id: number; key: PanelKey | undefined; hash: string; positions: Positions }
   /** Asks for a round's saved feats, after adding one if there is any. */
+  | { type: "compare"; id: number; key: PanelKey | undefined; hash: string }
   | { type: "feats"; id: number; key: PanelKey | undefined; hash: string; feat: Feat | undefined }
   | { type: "stop" }
   | { type: "won"; cell: string };
@@ -195,6 +196,7 @@ export type ControlResponse = { id: number } & (
   | { type: "moved"; state: ControlState; key: PanelKey }
   | { type: "feats"; feats: Feat[] }
   | { type: "failed"; message: string }
+  | { type: "compared"; isEdited: boolean }
   /** The cell has to run first, which will render the panel again under this key. */
   | { type: "running"; key: PanelKey }
   /** It has run, and the newest positions can be sent. */

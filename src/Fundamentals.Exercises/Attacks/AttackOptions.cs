@@ -15,16 +15,20 @@ public sealed record AttackOptions
 
     /// <summary>
     /// Gets the kinds of fault on the menu, in the order in which "Show me" tries them. Default: all that can be
-    /// clicked, which are Loss, Delay, Duplicate, Crash and Partition.
+    /// clicked and aren't in <see cref="Without"/>. Those are Loss, Delay, Duplicate, Crash and Partition.
     /// </summary>
-    public IReadOnlyList<FaultKind> Faults { get; init; } = Clickable;
+    public IReadOnlyList<FaultKind> Faults { get => field ?? [.. Clickable.Except(Without)]; init; }
+
+    /// <summary>
+    /// Gets the kinds of fault that the round assumes away. State that in its text, and a green verdict repeats it.
+    /// Default: none, so a fix must survive every kind, whatever the menu offers.
+    /// </summary>
+    public IReadOnlyList<FaultKind> Without { get; init; } = [];
 
     /// <summary>Gets whether the menu's crashes and cut links end. Default: they do.</summary>
     public Outages Outages { get; init; }
 
-    /// <summary>
-    /// Gets whether a new fault replaces the earlier one, and "Show me" tries only single faults. Default: false.
-    /// </summary>
+    /// <summary>Gets whether a click replaces the earlier one. A fix still faces several faults. Default: false.</summary>
     public bool OneFaultAtATime { get; init; }
 
     /// <summary>
@@ -33,7 +37,7 @@ public sealed record AttackOptions
     /// </summary>
     public bool OnlyShortDelays { get; init; }
 
-    /// <summary>Gets the users and nodes that never crash, and whose messages are left alone. Default: none.</summary>
+    /// <summary>Gets the users and nodes that can't be clicked. A fix still faces their faults. Default: none.</summary>
     public IReadOnlyList<string> Spared { get; init; } = [];
 
     /// <summary>
@@ -59,8 +63,11 @@ public sealed record AttackOptions
         {
             throw new ArgumentException(
                 $"Faults is [{string.Join(", ", Faults)}]. List one or more of {string.Join(", ", Clickable)}. "
-                + "FaultSearch.Run tries the other kinds.",
+                + "The verdict tries the other kinds anyway.",
                 parameter);
         }
+
+        if (Faults.Intersect(Without).ToList() is [var both, ..])
+            throw new ArgumentException($"{both} is in both Faults and Without. Remove it from one.", parameter);
     }
 }

@@ -6,7 +6,8 @@ namespace Fundamentals.Exercises.Attacks;
 /// </summary>
 /// <param name="play">Runs the design with some picks.</param>
 /// <param name="options">What the menu offers.</param>
-internal sealed class PickSearch(Func<List<Pick>, RunCache, PickedRun> play, AttackOptions options)
+/// <param name="budget">The events to spend on pairs of faults.</param>
+internal sealed class PickSearch(Func<List<Pick>, RunCache, PickedRun> play, AttackOptions options, long budget)
 {
     /// <summary>The events that the search after an edit spends on pairs of faults.</summary>
     public const long QuickBudget = 6_000;
@@ -26,14 +27,12 @@ internal sealed class PickSearch(Func<List<Pick>, RunCache, PickedRun> play, Att
     private int _singleCount;
 
     /// <summary>Gets what a search that found nothing has covered.</summary>
-    public string Coverage => options.OneFaultAtATime ? $"{SinglesTried}, one at a time" : SinglesTried;
-
-    private string SinglesTried => _survivors.Count < _singleCount
+    public string Coverage => _survivors.Count < _singleCount
         ? $"a sample of {_survivors.Count} of the {_singleCount} faults on the menu"
         : "every fault on the menu";
 
     /// <summary>Returns the picks that break the design, or null. Call it once.</summary>
-    public List<Pick>? Find(long budget) => FindSingle() ?? FindSecondClick(budget);
+    public List<Pick>? Find() => FindSingle() ?? FindSecondClick();
 
     private static string KeyOf(List<Pick> picks) =>
         string.Join('\n', picks.Select(pick => pick.Token).Order(StringComparer.Ordinal));
@@ -69,7 +68,7 @@ internal sealed class PickSearch(Func<List<Pick>, RunCache, PickedRun> play, Att
         return null;
     }
 
-    private List<Pick>? FindSecondClick(long budget)
+    private List<Pick>? FindSecondClick()
     {
         var limit = _cache.Cost + Math.Max(budget, _cache.Cost / SingleFaultEventsPerPairEvent);
         var pairs = _survivors.SelectMany(Extend).OrderBy(pair => pair.Distance).Select(pair => pair.Picks);

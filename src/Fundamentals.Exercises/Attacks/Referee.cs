@@ -1,59 +1,41 @@
 using Fundamentals.Charts;
+using Fundamentals.Controls;
 using Fundamentals.Faults;
 using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Attacks;
 
+/// <summary>A verdict, and the run that breaks a rule if there is one.</summary>
+internal sealed record Ruling(Verdict Verdict, PickedRun? Failure = null);
+
 /// <summary>
-/// Runs one version of a design, and looks for an attack that breaks it. Green needs two searches to fail, because
-/// each misses what the other finds: <see cref="PickSearch"/> tries the menu, and <see cref="ScopedSearch"/> also
-/// moves users and tries all of <see cref="Simulation.MustSurvive"/>.
+/// Runs one version of a design, and judges it by its scenario's rules. Whatever the menu offers, green needs the
+/// fault search to pass with every kind of fault that the round doesn't assume away.
 /// </summary>
 internal sealed class Referee
 {
+    // The scenarios share this. The `verdict` benchmark shows what it costs in a browser.
+    private const long EventsPerPhase = 6_000;
+
     private readonly AttackOptions _options;
     private readonly List<AttackedScenario> _scenarios;
 
     public Referee(Action<Simulation> scenario, string scenarioCode, AttackOptions options)
     {
         _options = options;
-        _scenarios = [new(scenario, scenarioCode)];
+        _scenarios = AttackedScenario.VariantsOf(scenario, scenarioCode);
         if (options.OtherScenario is { } other)
-            _scenarios.Add(new(other, other.Method.Name is not ['<', ..] and var name ? name : "OtherScenario"));
+        {
+            var code = other.Method.Name is not ['<', ..] and var name ? name : "OtherScenario";
+            _scenarios.AddRange(AttackedScenario.VariantsOf(other, code));
+        }
+
         RequireSparedNames();
     }
-
-    /// <summary>Gets the fault search's budget. The <c>verdict</c> benchmark shows what it costs in a browser.</summary>
-    public long EventsPerPhase { get; init; } = 10_000;
 
     public Invariants? Rules => _scenarios[0].Calm.Simulation.Trace.Invariants;
 
     public bool FailsWithoutFaults => _scenarios.Exists(scenario => scenario.Calm.Failure is not null);
-
-    /// <summary>Gets why rules that hold would prove nothing about this design, or null.</summary>
-    public string? Doubt
-    {
-        get
-        {
-            var users = _scenarios.SelectMany(scenario => scenario.NeverServed).Distinct().ToList();
-            if (users is not [])
-                return $"No rule is broken, but {Numbers.List(users)} got no answer, even without a fault.";
-            var hasMenu = new PickMenu(Play([]), _options).All().Any();
-            return hasMenu ? null : "No rule is broken, but this design sends no message that could be attacked.";
-        }
-    }
-
-    public bool LosesToFaultSearch => FailedSearches is not [];
-
-    // The verdict and "Show me" share these runs, and one failure is enough for both.
-    private List<(AttackedScenario Scenario, ScopedSearch Search)> FailedSearches => field ??=
-    [
-        .. _scenarios.Select(scenario => (scenario, Search: Search(scenario)))
-            .Where(each => each.Search.HasFailed)
-            .Take(1),
-    ];
-
-    public PickSearch NewMenuSearch() => new(Play, _options);
 
     /// <summary>Runs every scenario with the same picks, and returns the run that is most worth showing.</summary>
     public PickedRun Play(List<Pick> picks, RunCache? cache = null)
@@ -62,24 +44,57 @@ internal sealed class Referee
         return runs.Find(run => run.Scenario.Calm.Failure is not null) ?? runs.Find(run => run.IsBroken) ?? runs[0];
     }
 
-    /// <summary>Returns a run that breaks a rule, or null.</summary>
-    public PickedRun? FindFailure(PickSearch menu, long budget)
+    /// <param name="menu">The clicks, which go first because the reader can keep them as chips, or null.</param>
+    /// <param name="effort">The factor by which to raise the fault search's budget.</param>
+    public Ruling Judge(PickSearch? menu, int effort)
     {
-        // The menu goes first, because the reader can keep its faults as chips.
-        if (menu.Find(budget) is { } picks)
-            return Play(picks);
-        return FailedSearches is [var (scenario, search)] ? new PickedRun(scenario, search.Shrink()) : null;
+        if (FailsWithoutFaults)
+            return Reject(Play([]));
+        if (menu?.Find() is { } picks)
+            return Reject(Play(picks));
+        List<ScopedSearch> searches = [];
+        foreach (var scenario in _scenarios)
+        {
+            var permanent = JudgedFaults.Permanent(scenario.Calm.Simulation, _options);
+            var scope = new SearchScope(permanent, EventsPerPhase / _scenarios.Count);
+            var search = scenario.Search(scope, _options.Without, effort);
+            if (search.HasFailed)
+                return Reject(new PickedRun(scenario, search.Shrink()));
+            searches.Add(search);
+        }
+
+        return new(FindDoubt(searches) is { } doubt ? new(VerdictKind.Unclear, doubt) : Pass(menu, searches));
     }
 
-    /// <summary>Says what was tried, after neither search has found anything.</summary>
-    public string DescribePass(PickSearch menu)
+    private Ruling Reject(PickedRun failure)
     {
-        var starts = RoundScope.MovesUsers(_options) ? "" : " Every user started on time.";
-        return $"Its rules hold under {menu.Coverage}, and in a short fault search.{starts}";
+        var verdict = new Verdict(VerdictKind.Breakable, RunReport.AccountOf(failure))
+        {
+            NeedsNoFault = failure.Trial.Schedule.Faults.Count == 0,
+            Draw = () => new RunReport(failure, _options).Picture,
+        };
+        return new(verdict, failure);
     }
 
-    private ScopedSearch Search(AttackedScenario scenario) =>
-        scenario.Search(RoundScope.Of(scenario, _options, EventsPerPhase));
+    private Verdict Pass(PickSearch? menu, List<ScopedSearch> searches)
+    {
+        var clicks = menu is null ? "" : $"under {menu.Coverage}, and ";
+        var runs = searches.Sum(search => search.RunCount);
+        var calmRuns = _scenarios.Select(scenario => scenario.Calm.Simulation);
+        var assumptions = JudgedFaults.DescribeAssumptions(calmRuns, _options);
+        var text = $"Its rules hold {clicks}in {runs:N0} runs of the fault search. {assumptions}";
+        return new(VerdictKind.Unbroken, text.TrimEnd());
+    }
+
+    private string? FindDoubt(List<ScopedSearch> searches)
+    {
+        var users = _scenarios.SelectMany(scenario => scenario.NeverServed).Distinct().ToList();
+        if (users is not [])
+            return $"No rule is broken, but {Numbers.List(users)} got no answer, even without a fault.";
+        if (Play([]).Messages is [])
+            return "No rule is broken, but this design sends no message that could be attacked.";
+        return searches.SelectMany(search => search.Doubts).FirstOrDefault() ?? _scenarios[0].FindSharedVariable();
+    }
 
     private void RequireSparedNames()
     {

@@ -5,9 +5,6 @@ namespace Fundamentals.Exercises.Attacks;
 /// <summary>A search's runs. Its attacks share most of them, because each is built up one fault at a time.</summary>
 internal sealed class RunCache
 {
-    // Setting a run up and reading it take about as long as this many events.
-    private const int EventsPerSetup = 30;
-
     private readonly Dictionary<(AttackedScenario, string Faults), ScenarioRun> _runs = [];
 
     /// <summary>Gets the work that the runs have taken, in events.</summary>
@@ -20,7 +17,7 @@ internal sealed class RunCache
             return known;
         var eventsBefore = scenario.EventCount;
         var run = scenario.Run(faults, prepare: null);
-        Cost += EventsPerSetup + scenario.EventCount - eventsBefore;
+        Cost += SearchRuns.EventsPerSetup + scenario.EventCount - eventsBefore;
         _runs.Add(key, run);
         return run;
     }

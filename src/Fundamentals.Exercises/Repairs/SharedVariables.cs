@@ -9,7 +9,7 @@ namespace Fundamentals.Exercises.Repairs;
 /// </summary>
 internal sealed class SharedVariables
 {
-    private const BindingFlags Fields = BindingFlags.Instance | BindingFlags.Public | BindingFlags.NonPublic;
+    private const BindingFlags AnyAccess = BindingFlags.Public | BindingFlags.NonPublic;
 
     private readonly List<CapturedVariable> _variables = [];
     private readonly HashSet<object> _owners = new(ReferenceEqualityComparer.Instance);
@@ -25,22 +25,43 @@ internal sealed class SharedVariables
     public string? Changed => _variables.Find(variable => variable.HasChanged)?.Name;
 
     /// <summary>
-    /// Returns the name of a collection that a run would add to if it were empty, or null. A set that earlier runs
-    /// have filled no longer changes, but it still decides what the design does.
+    /// Returns the name of a variable that a run would fill if it were empty, or null. A set or a number that earlier
+    /// runs have filled no longer changes, but it still decides what the design does.
     /// </summary>
     public string? FindFilledBy(Action run) => _variables.Find(variable => variable.IsFilledBy(run))?.Name;
+
+    private static bool IsCell(Type? type) => type?.Name.StartsWith("Submission#", StringComparison.Ordinal) is true;
 
     // A cell's variables are fields of one object, which also refers to the earlier cells that it uses.
     private void Watch(object? owner)
     {
         if (owner is null || !_owners.Add(owner))
             return;
-        foreach (var field in owner.GetType().GetFields(Fields))
-        {
-            if (field.FieldType.Name.StartsWith("Submission#", StringComparison.Ordinal))
-                Watch(field.GetValue(owner));
-            else if (!field.Name.StartsWith('<'))
-                _variables.Add(new CapturedVariable(owner, field));
-        }
+        var type = owner.GetType();
+        foreach (var field in type.GetFields(BindingFlags.Instance | AnyAccess))
+            Watch(owner, field);
+        if (!IsCell(type))
+            return;
+        var classes = type.GetNestedTypes(AnyAccess).Where(IsReadersClass).Prepend(type);
+        foreach (var field in classes.SelectMany(each => each.GetFields(BindingFlags.Static | AnyAccess)))
+            Watch(owner: null, field);
     }
+
+    private void Watch(object? owner, FieldInfo field)
+    {
+        if (IsCell(field.FieldType))
+        {
+            Watch(field.GetValue(owner));
+            return;
+        }
+
+        if (field.IsLiteral || CapturedVariable.IsCompilers(field))
+            return;
+        _variables.Add(new CapturedVariable(owner, field));
+        if (IsReadersClass(field.FieldType))
+            Watch(field.GetValue(owner));
+    }
+
+    private static bool IsReadersClass(Type type) =>
+        type is { IsClass: true, ContainsGenericParameters: false, Name: not ['<', ..] } && IsCell(type.DeclaringType);
 }

@@ -65,6 +65,9 @@ public sealed class MultiVersionStore
     /// </summary>
     public TransactionHistory History => _log.ToHistory(_committed);
 
+    /// <summary>Gets the values that the next reads return instead of the rows' own.</summary>
+    internal Queue<int>? DictatedReads { get; init; }
+
     /// <summary>Gets a row's latest committed value.</summary>
     /// <param name="key">The row.</param>
     /// <exception cref="KeyNotFoundException">There is no such row.</exception>
@@ -94,7 +97,7 @@ public sealed class MultiVersionStore
         };
         reader.ReadSet.Add(key);
         _log.Add(reader, StatementKind.Read, version);
-        return version.Value;
+        return DictatedReads?.TryDequeue(out var dictated) is true ? dictated : version.Value;
     }
 
     internal void Write(StoreTransaction writer, string key, int value)

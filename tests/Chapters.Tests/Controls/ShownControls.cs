@@ -10,6 +10,8 @@ namespace Chapters.Tests.Controls;
 /// <summary>One result of a cell's <c>Interact</c>, and a way to move its controls as a front end would.</summary>
 internal sealed class ShownControls(CSharpSession session, string id, MimeBundle bundle)
 {
+    private const string VerdictKey = " ";
+
     private readonly State _state = ControlBundle.StateOf(bundle)!.Deserialize<State>(JsonSerializerOptions.Web)!;
 
     public IReadOnlyList<Input> Inputs => _state.Inputs;
@@ -50,11 +52,16 @@ internal sealed class ShownControls(CSharpSession session, string id, MimeBundle
     }
 
     /// <summary>Asks how the design fares against every attack, as a front end does after an edit.</summary>
-    public async Task<Verdict> JudgeAsync()
-    {
-        var judged = await MoveAsync([new(Interactions.OutcomeOnly, ""), new(" ", "")]);
-        return judged._state.Verdict ?? throw new InvalidOperationException(judged.Text);
-    }
+    public async Task<Verdict> JudgeAsync() => await TryJudgeAsync(effort: 1) ?? throw new InvalidOperationException(
+        (await MoveAsync([new(VerdictKey, "")])).Text);
+
+    /// <summary>Asks for a verdict with a multiple of the usual budget. Returns null if the design throws.</summary>
+    public async Task<Verdict?> TryJudgeAsync(int effort) =>
+        (await MoveAsync([new(Interactions.OutcomeOnly, ""), new(VerdictKey, $"{effort}")]))._state.Verdict;
+
+    /// <summary>Draws the harm that a verdict names, as "Show me" does.</summary>
+    public Task<ShownControls> ShowHarmAsync(Verdict verdict) =>
+        MoveAsync(verdict.Setting ?? new Dictionary<string, string> { [VerdictKey] = "" });
 
     /// <summary>Sets controls by their labels, and fails the test if one has no such label.</summary>
     public async Task<ShownControls> SetAsync(IEnumerable<(string Name, string Label)> values)
@@ -76,7 +83,7 @@ internal sealed class ShownControls(CSharpSession session, string id, MimeBundle
 
     internal sealed record Target(bool IsMet);
 
-    internal sealed record Verdict(string Kind, string Text);
+    internal sealed record Verdict(string Kind, string Text, Dictionary<string, string>? Setting);
 
     internal sealed record Ending(string Kind);
 

@@ -198,15 +198,6 @@ public sealed class GreenVerdictTests
     public void Confirm_WithoutAGoal_SaysWhatToCall() => Assert.Contains(
         "AttackGoal", Assert.Throws<InvalidOperationException>(() => NetworkAttack.Confirm(NewPanel(), Refund)).Message);
 
-    [Fact]
-    public void NeverFixed_OfADesignThatNoSettingBreaks_GivesItsReason()
-    {
-        var verdict = JudgePanel(ui => ui.NeverFixed("The store has no conditional write."));
-
-        Assert.Equal(VerdictKind.Unclear, verdict.Kind);
-        Assert.Contains("conditional write", verdict.Text);
-    }
-
     private static ControlPanel NewPanel() => new(new Dictionary<string, string>());
 
     private static Verdict Judge(Action<Simulation> scenario, AttackOptions? options = null) =>

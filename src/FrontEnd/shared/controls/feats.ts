@@ -24,12 +24,12 @@ export class Feats {
     return earlier.length > 0 ? `✔ You ${earlier.join(" and ")} this earlier` : "";
   }
 
-  #featOf({ shown: { attack, hasFailed }, isWon, verdict }: Moves): Feat | undefined {
+  #featOf({ shown: { attack, hasFailed }, isWon, isSettingGivenAway, verdict }: Moves): Feat | undefined {
     const picks = JSON.stringify(attack?.picks);
     if (attack?.board?.isFromSearch) this.#givenAway = picks;
     else if (picks !== this.#givenAway) this.#givenAway = undefined;
     if (hasFailed) return undefined;
-    if (isWon) return this.#givenAway === undefined ? "won" : undefined;
+    if (isWon) return this.#givenAway === undefined && !isSettingGivenAway ? "won" : undefined;
     const isUnbroken = verdict !== "pending" && verdict?.kind === "unbroken";
     return isUnbroken && attack?.board?.status !== "faulty" ? "fixed" : undefined;
   }

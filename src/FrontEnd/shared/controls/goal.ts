@@ -6,6 +6,7 @@ import { type Feedback, Role, symbolOf } from "./role";
 import { type ControlState, positionsOf } from "./state";
 
 const SILENCE: Feedback = { tone: "plain", text: "" };
+const SHOWS_JUDGES_RUN = "The picture shows that run, until you move a control.";
 const STATUSES = { plain: "Not yet", win: "★ Reached", partial: "Breakable", safe: "✔ Fixed", harm: "✘ Not fixed" };
 
 export class Goal {
@@ -39,13 +40,15 @@ export class Goal {
     this.status.classList.toggle("met", tone === "win" || tone === "safe");
   }
 
-  #judge({ shown, version, verdict }: Moves): Feedback {
+  #judge({ shown, showsFaultSearch, version, verdict }: Moves): Feedback {
     if (shown !== this.#recorded) {
       const attack = JSON.stringify(positionsOf(shown.inputs));
-      this.#role.record({ attack, version, status: shown.goal!.isMet ? "broken" : "calm", finding: "", isFromSearch: false });
+      const { isMet, finding = "" } = shown.goal!;
+      this.#role.record({ attack, version, status: isMet ? "broken" : "calm", finding, isFromSearch: false });
       this.#recorded = shown;
     }
     const feedback = this.#role.judge(verdict);
+    if (showsFaultSearch) return { ...feedback, text: `${feedback.text} ${SHOWS_JUDGES_RUN}` };
     // The goal's own sentence announces a win.
     return feedback.tone === "win" ? SILENCE : feedback;
   }

@@ -9,6 +9,8 @@ export interface Baseline {
   mutations: Mutations;
   /** The signature that each saved output was computed with, by its cell's key. */
   outputs: ReadonlyMap<string, string>;
+  /** The signatures of the course's own cells. */
+  published: ReadonlySet<string>;
 }
 
 /**
@@ -37,5 +39,5 @@ export function baselineOf(
     const original = opened[node.index]!.hasRun ? undefined : publishedGraph.find(({ key }) => key === node.key);
     outputs.set(node.key, (original ?? node).signature);
   }
-  return { mutations, outputs };
+  return { mutations, outputs, published: new Set(publishedGraph.map(({ signature }) => signature)) };
 }

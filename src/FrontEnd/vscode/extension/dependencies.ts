@@ -74,6 +74,12 @@ export class Dependencies {
     return this.published.some((cell) => cell.key === key && cell.code === code);
   }
 
+  /** Whether the cell or one that it depends on differs from the course's. */
+  isEdited(key: string): boolean {
+    const signature = this.graph?.find((node) => node.key === key)?.signature;
+    return signature === undefined || !this.#baseline!.published.has(signature);
+  }
+
   mutationsOf({ signature }: Pick<CellNode, "signature">): readonly string[] | undefined {
     return this.#mutations.get(signature) ?? this.#baseline?.mutations.get(signature);
   }

@@ -40,6 +40,9 @@ export function answerPanels(
       if (key && request.feat) saveFeat(editor.notebook, key, request.feat);
       return send({ id, type: "feats", feats: key ? featsIn(editor.notebook, key) : [] });
     }
+    if (request.type === "compare") {
+      return send({ id, type: "compared", isEdited: !key || !runner || runner.isEdited(key[0]) });
+    }
     try {
       const cell = codeCells(editor.notebook).find((each) => keyOf(each) === key?.[0]);
       if (!key || !cell) throw new Error(NO_RUN);

@@ -91,6 +91,11 @@ export class Runner {
     while (await this.#enqueue(() => this.#prepareNextCell(cell, token)));
   }
 
+  /** Whether a cell or one that it depends on differs from the course's. */
+  isEdited(key: string): boolean {
+    return this.session.dependencies.isEdited(key);
+  }
+
   /** Finds the ID of one of a cell's panels, if its function is ready to be called. */
   controlOf(cell: vscode.NotebookCell, panel: number): string | undefined {
     return this.#runOf(cell)?.controls?.[panel];

@@ -30,6 +30,7 @@ export class Panels {
       move: (panel, read) => this.#move(panel, read),
       stop: () => this.#send({ type: "stop" }),
       adopt: (panel) => window.drawCharts!(panel),
+      isEdited: (panel) => this.#compare(panel),
       featsOf: (panel) => this.#feats.get(panel) ?? [],
       saveFeat: (panel, feat) => this.#syncFeats(panel, feat),
     });
@@ -55,6 +56,14 @@ export class Panels {
       panel.updateTick();
     });
     this.#send({ type: "feats", id, ...this.#addresses.get(panel)!, feat });
+  }
+
+  #compare(panel: ControlPanel): Promise<boolean> {
+    const id = ++this.#lastId;
+    return new Promise<boolean>((resolve) => {
+      this.#listeners.set(id, (response) => resolve(response.type !== "compared" || response.isEdited));
+      this.#send({ type: "compare", id, ...this.#addresses.get(panel)! });
+    }).finally(() => this.#listeners.delete(id));
   }
 
   #forget(cells: string[]): void {

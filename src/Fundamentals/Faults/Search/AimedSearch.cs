@@ -18,8 +18,7 @@ internal sealed class AimedSearch
 
     public AimedSearch(SearchRuns runs, Simulation calm, int? seeds)
     {
-        var hasServices = calm.Nodes.Exists(node => node.Service is not null);
-        var usualSeeds = hasServices ? SeedsForServices : SeedsForStateMachines;
+        var usualSeeds = UsualSeedsFor(calm);
         Runs = runs;
         Seeds = seeds ?? usualSeeds;
         Effort = Math.Max(1, (double)Seeds / usualSeeds);
@@ -84,6 +83,9 @@ internal sealed class AimedSearch
 
     public RandomStream Random { get; } = new(seed: 1, "aimed search");
 
+    public static int UsualSeedsFor(Simulation calm) =>
+        calm.Nodes.Exists(node => node.Service is not null) ? SeedsForServices : SeedsForStateMachines;
+
     public void Run()
     {
         foreach (var phase in Phases)
@@ -103,9 +105,7 @@ internal sealed class AimedSearch
             [.. faults.DistinctBy(each => each.Fault.Kind is FaultKind.Delay ? each.WithLength(default) : each)];
         string[] ignoredRules = [.. all.SelectMany(Starts.RulesUpsetBy)];
         var trial = Runs.Try(seed, new FaultSchedule(all) { RunLength = Scale.RunLength, IgnoredRules = ignoredRules });
-
-        // Faults outside a scope aren't run, and give the baseline back.
-        if (seed == 1 && trial.Failure is null && trial.Simulation != Baseline)
+        if (seed == 1 && trial.Failure is null)
             _situations.Observe(trial.Simulation, all);
         return trial;
     }

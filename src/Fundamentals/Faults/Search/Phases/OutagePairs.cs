@@ -26,7 +26,7 @@ internal sealed class OutagePairs(AimedSearch search, IEnumerable<FaultKind> kin
 
     protected override IEnumerable<Trial> Trials()
     {
-        if (Permanent.Count == 0 || Search.Runs.Scope is { OneFaultAtATime: true } || !_kinds.Any(Search.Runs.Allows))
+        if (Permanent.Count == 0 || !_kinds.Any(Search.Runs.Allows))
             return [];
         return InTurns([FaultsBeforeOutages(), InTurns(Permanent.Select(FaultsAfter))]).Select(Try);
     }

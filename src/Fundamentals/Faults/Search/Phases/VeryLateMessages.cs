@@ -47,7 +47,7 @@ internal sealed class VeryLateMessages(AimedSearch search) : Phase(search)
         var arrival = message.At + stretched.Schedule.Faults[0].Length;
         var targets = TargetFinder.Find(stretched.Simulation, TimeSpan.Zero, arrival);
         var hasOutlastedAWait = targets.Exists(target => target.IsMessage && target.At > message.At + Scale.Longest);
-        if (!hasOutlastedAWait || Search.Runs.Scope is { OneFaultAtATime: true })
+        if (!hasOutlastedAWait)
             return [];
         return
             from target in targets.Where(target => target.Number <= FirstFew && target.Event.Id != message.Event.Id)
