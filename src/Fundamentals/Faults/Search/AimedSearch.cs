@@ -40,7 +40,7 @@ internal sealed class AimedSearch
         new SingleFaults(this),
         new WrongClocks(this),
         new EverydayPairs(this),
-        new SlowRaces(this),
+        new FaultyRaces(this),
         new LaggingNodes(this),
         _situations,
         new RandomSchedules(this),
@@ -69,6 +69,9 @@ internal sealed class AimedSearch
 
     /// <summary>Gets the baseline's messages and steps.</summary>
     public List<Target> Targets { get; }
+
+    /// <summary>Gets all of the baseline's messages, including its idle polls.</summary>
+    public List<Target> Messages => field ??= TargetFinder.FindAllMessages(Baseline);
 
     public FaultMenu Menu { get; }
 

@@ -24,6 +24,7 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
     /// <summary>Shrinks an aimed search's failure, whose lengths may be odd or far longer than needed.</summary>
     public Trial ShrinkAimed()
     {
+        DropSpareDelays();
         for (var index = 0; index < Faults.Count; index++)
         {
             if (Faults[index].Fault.Kind is FaultKind.LateStart)
@@ -32,6 +33,13 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
                 ReduceSkew(index);
             else
                 Shorten(index);
+        }
+
+        // A delay that has been rounded up may leave room for a rounder start.
+        for (var index = 0; index < Faults.Count; index++)
+        {
+            if (Faults[index].Fault.Kind is FaultKind.LateStart && !IsWholeMilliseconds(Faults[index].Length))
+                RoundStart(index);
         }
 
         // An exception's text may contain a time, so only a harm can be expected to stay the same.
@@ -58,10 +66,26 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
         return wasLengthened || Faults.Any(fault => fault.NeverEnds) ? _best : _best with { Schedule = plain };
     }
 
+    private static bool IsWholeMilliseconds(TimeSpan length) => length.Ticks % TimeSpan.TicksPerMillisecond == 0;
+
     private string? FailureOf(FaultSchedule schedule, bool keepsFailure)
     {
         var failure = runs.Run(_original.Seed, ScheduleOf(schedule.Faults)).Failure;
         return keepsFailure && failure != _original.Failure ? null : failure;
+    }
+
+    // Where delays add up, shortening the long ones first would make the short ones necessary.
+    private void DropSpareDelays()
+    {
+        var delays = Faults.Where(scheduled => scheduled.Fault.Kind is FaultKind.Delay).ToList();
+        if (delays.Count < 2)
+            return;
+        foreach (var delay in delays.OrderBy(delay => delay.Length))
+        {
+            var without = runs.Run(_original.Seed, ScheduleOf(Faults.Where(scheduled => scheduled != delay)));
+            if (without.Failure == _original.Failure)
+                _best = without;
+        }
     }
 
     private void Shorten(int index)
@@ -72,7 +96,8 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
 
         // A length from the design's own times only just wins its race, so a round one above it is easier to follow.
         var length = Faults[index].Length;
-        if (length.Ticks % TimeSpan.TicksPerMillisecond == 0)
+        var isBriefDelay = scheduled.Fault.Kind is FaultKind.Delay && length < RoundLengths[0];
+        if (IsWholeMilliseconds(length) && !isBriefDelay)
             return;
         var longest = _best.Simulation.Assumptions.LongestFault ?? TimeSpan.MaxValue;
         var next = RoundLengths.Where(round => round > length && round <= longest).Take(1);

@@ -21,11 +21,13 @@ internal sealed class FirstFaults(TimeSpan horizon)
     public List<FirstFault> All { get; } = [];
 
     /// <summary>Adds a run's only fault, unless an earlier one led to the same order of events.</summary>
-    public void AddIfNew(Trial trial, TimeSpan at)
+    /// <returns>Whether it was added.</returns>
+    public bool AddIfNew(Trial trial, TimeSpan at)
     {
         var isNew = _orders.Add(HashOrderOfEvents(trial.Simulation.Trace));
         if (isNew)
             All.Add(new FirstFault(trial.Schedule.Faults[0], at));
+        return isNew;
     }
 
     private ulong HashOrderOfEvents(Trace trace)

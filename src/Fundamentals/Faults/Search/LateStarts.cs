@@ -22,6 +22,16 @@ internal sealed class LateStarts(AimedSearch search)
     /// <summary>Gets a doubt for each rule that breaks when two users swap.</summary>
     public IEnumerable<string> Doubts => _limits.Values.SelectMany(limit => limit.Doubts);
 
+    /// <summary>Gets the messages at which the starts so far have brought two users or jobs close together.</summary>
+    public List<Overlap> Overlaps { get; } = [];
+
+    /// <summary>Keeps a late start for later phases, unless an earlier one led to the same order of events.</summary>
+    public void Remember(Trial late, TimeSpan at)
+    {
+        if (search.Firsts.AddIfNew(late, at))
+            Overlaps.AddRange(new OverlapFinder(search, late).Find());
+    }
+
     /// <summary>Lists the rules that rely on an order which a late start changes.</summary>
     public IEnumerable<string> RulesUpsetBy(ScheduledFault scheduled) =>
         scheduled.Fault is { Kind: FaultKind.LateStart } start && _limits.TryGetValue(start.Nodes[0], out var limit)
@@ -111,7 +121,7 @@ internal sealed class LateStarts(AimedSearch search)
     private Trial Try(Visit visit, TimeSpan delay)
     {
         var trial = search.Try([visit.StartLate(delay)]);
-        search.Firsts.AddIfNew(trial, visit.Start + delay);
+        Remember(trial, visit.Start + delay);
         _paths[visit.User][delay] = UserActivity.MessagesOf(visit.User, trial.Simulation.Trace);
         return trial;
     }

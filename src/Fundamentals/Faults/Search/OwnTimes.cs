@@ -23,8 +23,8 @@ internal sealed class OwnTimes
     }
 
     /// <summary>Lists the longest holdups of a target that the calls which wait for it would still accept.</summary>
-    public IEnumerable<TimeSpan> JustBeforeTimeouts(Target target, Trace heldUp) => (
-        from timeout in heldUp.Events
+    public IEnumerable<TimeSpan> JustBeforeTimeouts(Target target, IEnumerable<TraceEvent> heldUp) => (
+        from timeout in heldUp
         where timeout.Kind is TraceKind.Timeout && timeout.Cause <= target.Event.Id
         let usualEnd = _usualEndsOfCalls.GetValueOrDefault(timeout.Message!.Request)
         where usualEnd >= target.At

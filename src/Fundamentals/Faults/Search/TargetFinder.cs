@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace Fundamentals.Faults;
 
 /// <summary>Reads the targets from a run's trace, and leaves out idle polls and heartbeats.</summary>
-internal sealed class TargetFinder(Trace trace, TimeSpan from)
+internal sealed class TargetFinder(Trace trace, TimeSpan from, int maxRepeats)
 {
     // A message or timer that has been repeated this often without anything new in between is idle.
     private const int MaxRepeats = 2;
@@ -17,9 +17,15 @@ internal sealed class TargetFinder(Trace trace, TimeSpan from)
     private long _newestRequest;
 
     /// <summary>Lists the targets in a period of a run.</summary>
-    public static List<Target> Find(Simulation sim, TimeSpan from, TimeSpan to)
+    public static List<Target> Find(Simulation sim, TimeSpan from, TimeSpan to) => Find(sim, from, to, MaxRepeats);
+
+    /// <summary>Lists all of a run's messages, including its idle polls.</summary>
+    public static List<Target> FindAllMessages(Simulation sim) =>
+        Find(sim, TimeSpan.Zero, TimeSpan.MaxValue, maxRepeats: int.MaxValue).FindAll(target => target.IsMessage);
+
+    private static List<Target> Find(Simulation sim, TimeSpan from, TimeSpan to, int maxRepeats)
     {
-        var finder = new TargetFinder(sim.Trace, from);
+        var finder = new TargetFinder(sim.Trace, from, maxRepeats);
         foreach (var happened in sim.Trace.Events)
         {
             if (happened.At > to)
@@ -60,7 +66,7 @@ internal sealed class TargetFinder(Trace trace, TimeSpan from)
 
         // An idle poll often returns a new empty list, which doesn't equal the previous one.
         var repeats = CountRepeat(series, message.Body is ICollection { Count: 0 } ? "" : message.Body);
-        if (repeats > MaxRepeats)
+        if (repeats > maxRepeats)
             return;
         if (sent.Cause > 0)
             AddStep(trace.Events[(int)sent.Cause - 1]);
@@ -75,7 +81,7 @@ internal sealed class TargetFinder(Trace trace, TimeSpan from)
         if (fired.At < from)
             return;
         var repeats = CountRepeat(series, series.Name);
-        if (repeats <= MaxRepeats)
+        if (repeats <= maxRepeats)
             AddStep(fired);
     }
 

@@ -5,11 +5,29 @@ namespace Fundamentals.Tests.Faults.Search;
 
 internal static class Searches
 {
+    private const int EventsPerPhaseOfAGame = 5_000;
+
     public static FaultSearch Run(Action<Simulation> scenario, params FaultKind[] without) =>
         FaultSearch.Run(scenario, without: without, cancellationToken: TestContext.Current.CancellationToken);
 
     public static FaultSearch RunWithOnly(Action<Simulation> scenario, params FaultKind[] kinds) =>
         Run(scenario, [.. Enum.GetValues<FaultKind>().Except(kinds)]);
+
+    /// <summary>Runs the phases as a game's judge does, with every kind of fault unless some are named.</summary>
+    public static bool FailsWithinAGamesBudget(Action<Simulation> scenario, params FaultKind[] kinds)
+    {
+        var calm = new Simulation(seed: 0);
+        scenario(calm);
+        var scope = new SearchScope(
+            kinds is [] ? Enum.GetValues<FaultKind>() : kinds, Permanent: [], [], false, EventsPerPhaseOfAGame);
+        return new ScopedSearch(Play, calm, scope).HasFailed;
+
+        string? Play(Simulation sim)
+        {
+            scenario(sim);
+            return null;
+        }
+    }
 
     public static FaultKind[] Kinds(this FaultSearch search) =>
         [.. search.Schedule.Faults.Select(scheduled => scheduled.Fault.Kind)];

@@ -1,8 +1,9 @@
 namespace Fundamentals.Faults;
 
 /// <summary>
-/// Lets one node fall behind, and then takes away the nodes that know better, so that the design has to rely on it.
-/// Neither fault causes the other, so pairs that follow the retries miss this.
+/// Lets one node fall behind in three ways. It's held up until its successor crashes (<see cref="Takeovers"/>), or its
+/// calls are all slow (<see cref="DelayStack"/>), or it misses a message, and then the nodes that know better fail.
+/// In each, the faults are far apart, so pairs that follow the retries miss them.
 /// </summary>
 internal sealed class LaggingNodes(AimedSearch search) : Phase(search)
 {
@@ -13,11 +14,14 @@ internal sealed class LaggingNodes(AimedSearch search) : Phase(search)
 
     public override string Name => "other combinations";
 
-    protected override int Budget => 120;
+    protected override int Budget => 240;
 
     private Trace Calm => Search.Baseline.Trace;
 
-    protected override IEnumerable<Trial> Trials()
+    protected override IEnumerable<Trial> Trials() =>
+        InTurns([new Takeovers(Search).Trials(), DelayStack.TryAll(Search), MissedMessages()]);
+
+    private IEnumerable<Trial> MissedMessages()
     {
         var updates = Search.Targets.Where(target => target.IsMessage && Calm.Nodes.Contains(target.Receiver));
         var schedules = AtMost(MaxMessages, updates).Select(missed => OthersFail(missed).Concat(OthersForget(missed)));

@@ -53,7 +53,7 @@ internal sealed class Races(AimedSearch search) : Phase(search)
     private Trial StartJobsLate(string replica, TimeSpan delay)
     {
         var trial = Search.Try([new ScheduledFault(Fault.StartJobsLate(replica, delay), TimeSpan.Zero)]);
-        Search.Firsts.AddIfNew(trial, delay);
+        Search.Starts.Remember(trial, delay);
         return trial;
     }
 

@@ -1,0 +1,44 @@
+namespace Fundamentals.Faults;
+
+/// <summary>
+/// Adds one fault to a late start, where it overlaps another user or a job. With equal latencies, no request can
+/// overtake another, as a whole write does when it slips between a cache miss's read and its fill.
+/// <see cref="Stragglers"/> moves two users.
+/// </summary>
+internal sealed class FaultyRaces(AimedSearch search) : Phase(search)
+{
+    private const int RunsForPairs = 220;
+    private const int RunsForStragglers = 50;
+
+    // A message gets this many faults with its closest start before it gets the first one with its next closest.
+    private const int FaultsPerTurn = 4;
+
+    public override string Name => "other combinations";
+
+    protected override int Budget => RunsForPairs + RunsForStragglers;
+
+    protected override IEnumerable<Trial> Trials()
+    {
+        var pairs = Pairs().Where(pair => pair.All(Search.Runs.Allows));
+        var chosen = pairs.Take((int)(RunsForPairs * Search.Effort));
+        return TryEach(chosen).Concat(new Stragglers(Search).Trials());
+    }
+
+    private IEnumerable<ScheduledFault[]> Pairs() =>
+        from alike in Search.Starts.Overlaps.GroupBy(overlap => (overlap.Actor, overlap.Rival, overlap.Message.Series))
+        from turn in alike.OrderBy(overlap => overlap.Lead).Index()
+        let overlap = turn.Item
+        from fault in FaultsFor(overlap).Index()
+        orderby (turn.Index * FaultsPerTurn) + fault.Index, overlap.Lead
+        select new[] { overlap.Start, fault.Item };
+
+    // The shortest delay that lets the rival overtake is the likeliest to fit into the call's timeout.
+    private IEnumerable<ScheduledFault> FaultsFor(Overlap overlap)
+    {
+        var delays = overlap.Delays.Select(delay => overlap.Message.Aim(FaultKind.Delay, delay));
+        var others = Search.Menu.For(overlap.Message, OverlapFinder.WindowOf(Search))
+            .Distinct()
+            .OrderBy(scheduled => scheduled.Fault.Kind is FaultKind.Error);
+        return delays.Concat(others);
+    }
+}
