@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { exportWork, importWork } from "../saved-work/data/backup";
 import { discard, undo } from "../saved-work/data/discarded";
 import { Store } from "../saved-work/data/store";
-import type { Board } from "../shared/controls/attack/board";
+import type { Board, Chip } from "../shared/controls/attack/board";
 import { type Feat, Feats } from "../shared/controls/feats";
 import { Moves } from "../shared/controls/moves";
 import type { AttackRequest, ControlState } from "../shared/controls/state";
@@ -17,7 +17,7 @@ function createGame() {
   const design = { isFixed: false };
   const run = (picks: string[], isFromSearch = false): ControlState => {
     const status = picks.includes("lose") && !design.isFixed ? "broken" : "holds";
-    const board = { status, isFromSearch } as Board;
+    const board = { status, isFromSearch, chips: [] as Chip[] } as Board;
     return { version: 1, inputs: [], goal: null, hasFailed: false, attack: { picks, board } };
   };
   const feats = new Feats();

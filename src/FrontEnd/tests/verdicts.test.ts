@@ -1,6 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Board, Status } from "../shared/controls/attack/board";
+import { Feats } from "../shared/controls/feats";
 import { Moves } from "../shared/controls/moves";
 import { Role } from "../shared/controls/role";
 import { type AttackRequest, type ControlState, type Positions, readState, type Verdict } from "../shared/controls/state";
@@ -53,7 +54,8 @@ test("a harmless fault on the original code is no fix, even after an earlier fix
 function attackOn(weakness: string) {
   const calls: string[] = [];
   const stateOf = (picks: string[]): ControlState => {
-    const board = { status: picks.includes(weakness) ? "broken" : "holds" } as Board;
+    const chips = picks.map((pick) => ({ text: `${pick} is lost` }));
+    const board = { status: picks.includes(weakness) ? "broken" : "holds", finding: "Ann pays twice.", chips } as Board;
     return { version: 1, inputs: [], goal: null, hasFailed: false, attack: { picks, board } };
   };
   const answer = ({ attack }: Positions): ControlState => {
@@ -93,13 +95,68 @@ test("an attack that the search has missed takes the green away for good", async
   await moves.setAttack({ picks: ["b"] });
   await moves.reset();
 
-  assert.deepEqual(moves.verdict, verdictOf("breakable"));
+  assert.deepEqual(moves.verdict, { kind: "breakable", text: "Ann pays twice. b is lost." });
 });
 
-const ONLY_THE_SEARCH: Verdict = { kind: "breakable", text: "Press Show me." };
+test("code that has been restored gets no verdict", async () => {
+  const { moves, calls, rerun } = attackOn("b");
+  moves.isEdited = () => Promise.resolve(false);
+  moves.forget();
 
-test("where only the fault search wins, the reader isn't asked to find the attack", () => {
-  assert.deepEqual(judge(ONLY_THE_SEARCH, WIN, ["a", 1, "holds"]), { tone: "partial", text: ONLY_THE_SEARCH.text });
+  await rerun();
+
+  assert.deepEqual([calls, moves.verdict], [[], undefined]);
+});
+
+/** A slider round whose goal only a load of 2 meets, after an edit that has got the given verdict. */
+async function sliderRound(verdict: Verdict) {
+  const stateAt = (positions: Positions): ControlState => {
+    const value = Number(positions.Load ?? 0);
+    return {
+      version: 1,
+      inputs: [{ name: "Load", kind: "slider", options: ["0", "1", "2"], start: 0, value }],
+      goal: { text: "Overload it.", isMet: value === 2, isAttack: true },
+      hasFailed: false,
+      ...(" " in positions && { verdict }),
+    };
+  };
+  const moves = new Moves(stateAt({}), (read) => Promise.resolve(stateAt(read())), () => {});
+  moves.forget();
+  await moves.restart(stateAt({}));
+  return moves;
+}
+
+test("Show me moves the controls to a harmful setting, which is no win until the reader finds it", async () => {
+  const moves = await sliderRound({ kind: "breakable", text: "", setting: { Load: "2" } });
+  assert.ok(moves.hasHarmToShow);
+
+  await moves.showHarm();
+  assert.deepEqual([moves.isWon, moves.hasHarmToShow, new Feats().follow(moves)], [true, false, undefined]);
+
+  await moves.set("Load", 1, false);
+  await moves.set("Load", 2, false);
+  assert.equal(new Feats().follow(moves), "won");
+});
+
+test("Show me draws a harm that no setting shows, until Reset or a move", async () => {
+  const moves = await sliderRound(verdictOf("breakable"));
+
+  for (const leave of [() => moves.reset(), () => moves.set("Load", 1, false)]) {
+    await moves.showHarm();
+    assert.deepEqual([moves.showsFaultSearch, moves.hasHarmToShow, moves.isAtStart], [true, false, false]);
+    await leave();
+    assert.deepEqual([moves.showsFaultSearch, moves.hasHarmToShow], [false, true]);
+  }
+});
+
+const ONLY_THE_SEARCH: Verdict = { kind: "breakable", text: "Ann pays twice. Payments pauses." };
+
+test("yellow names the harm and its cause, and a harm without any fault is red", () => {
+  const yellow = judge(ONLY_THE_SEARCH, WIN, ["a", 1, "holds"]);
+  const red = judge({ ...ONLY_THE_SEARCH, needsNoFault: true }, WIN, ["a", 1, "holds"]);
+
+  assert.deepEqual([yellow.tone, red.tone], ["partial", "harm"]);
+  assert.ok([yellow, red].every(({ text }) => text.endsWith(ONLY_THE_SEARCH.text)));
 });
 
 test("the fault search's failure isn't taken for an attack that the next edit has stopped", () => {

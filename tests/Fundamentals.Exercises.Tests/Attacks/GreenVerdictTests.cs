@@ -1,3 +1,4 @@
+using Fundamentals.Charts;
 using Fundamentals.Controls;
 using Fundamentals.Exercises.Attacks;
 using Fundamentals.Faults;
@@ -5,7 +6,7 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Exercises.Tests.Attacks;
 
-/// <summary>Green needs the menu and the fault search, each within the round's own faults.</summary>
+/// <summary>Green needs the round's rules to hold under every fault that it doesn't assume away.</summary>
 public sealed class GreenVerdictTests
 {
     private static readonly Dictionary<string, Fault> FaultsOfPrimary = new()
@@ -59,7 +60,8 @@ public sealed class GreenVerdictTests
         "Primary", Assert.ThrowsAny<Exception>(() => Judge(Job(Fault.Crash("Primary"), "finish"))).Message);
 
     [Fact]
-    public void Verdict_WhereOnlyTheSearchWins_SaysSo() => Assert.Contains("Show me", Judge(MoveKey).Text);
+    public void Verdict_WhereOnlyTheSearchWins_NamesTheHarmAndItsCause() =>
+        Assert.Matches("write is lost.*Wes starts", Judge(MoveKey).Text);
 
     [Fact]
     public void ShowMe_WhereOnlyTheSearchWins_DrawsItsRunWithoutClicks()
@@ -77,14 +79,64 @@ public sealed class GreenVerdictTests
     }
 
     [Theory]
-    [InlineData(FaultKind.Loss, "Breakable", "fault search")]
-    [InlineData(FaultKind.Crash, "Unbroken", "started on time")]
-    public void Verdict_OnARace_MovesUsersUnlessTheRoundHasOnlyCrashes(FaultKind kind, string verdict, string text)
+    [InlineData(FaultKind.Error)]
+    [InlineData(FaultKind.Duplicate)]
+    [InlineData(FaultKind.Crash)]
+    [InlineData(FaultKind.Pause)]
+    [InlineData(FaultKind.Skew)]
+    [InlineData(FaultKind.Isolate)]
+    [InlineData(FaultKind.LateStart)]
+    public void Verdict_TriesEveryKindOfFault_UnlessTheRoundAssumesItAway(FaultKind kind)
     {
-        var actual = Judge(MoveKey, new() { Faults = [kind] });
+        var smallMenu = new AttackOptions { Faults = [FaultKind.Loss], OneFaultAtATime = true, Spared = ["web"] };
 
-        Assert.Equal(verdict, $"{actual.Kind}");
-        Assert.Contains(text, actual.Text);
+        var usual = Judge(HarmedBy(kind), smallMenu);
+        var optedOut = Judge(HarmedBy(kind), smallMenu with { Without = [kind] });
+
+        Assert.Equal([VerdictKind.Breakable, VerdictKind.Unbroken], [usual.Kind, optedOut.Kind]);
+        Assert.Contains("assume", optedOut.Text);
+    }
+
+    [Fact]
+    public void Verdict_RepeatsWhatTheScenarioAssumes()
+    {
+        var verdict = Judge(sim =>
+        {
+            sim.AssumeFaultsLastUpTo(3.Seconds);
+            sim.AssumeClocksWithin(200.Milliseconds);
+            Job(Fault.Crash("primary"), "finish")(sim);
+        });
+
+        Assert.Matches("assume.*3 s.*200 ms", verdict.Text);
+        Assert.DoesNotContain("assume", Judge(Job(Fault.Crash("primary"), "finish")).Text);
+    }
+
+    [Fact]
+    public void Options_ThatOfferAFaultWhichTheyAssumeAway_AreRefused()
+    {
+        var options = new AttackOptions { Faults = [FaultKind.Loss], Without = [FaultKind.Loss] };
+
+        Assert.Contains("Loss", Assert.Throws<ArgumentException>(() => NetworkAttack.Run(Refund, options)).Message);
+    }
+
+    [Theory]
+    [InlineData(false, "Unbroken")]
+    [InlineData(true, "Breakable")]
+    public void Vary_FailsOnlyAHardCodedAnswer(bool isHardCoded, string kind) =>
+        Assert.Equal(kind, $"{Judge(ShowAddress(isHardCoded)).Kind}");
+
+    [Fact]
+    public void Variant_ThatFails_IsReplayedByItsCopiedCode()
+    {
+        var panel = NewPanel();
+        new Game(ShowAddress(isHardCoded: true), "Show", new()).Show(panel, new AttackInput([]));
+        var (first, second) = (new Simulation(seed: 0), new Simulation(seed: 0));
+
+        ShowAddress(isHardCoded: true)(first);
+        NetworkAttack.Variant(1, ShowAddress(isHardCoded: true))(second);
+
+        Assert.Contains("NetworkAttack.Variant(1, Show)", $"{panel.Attack!.Board!["code"]}");
+        Assert.Equal([null, "the address is wrong"], [first.Violation, second.Violation]);
     }
 
     [Fact]
@@ -111,8 +163,7 @@ public sealed class GreenVerdictTests
             Refund(sim);
         }, new() { Faults = [kind] });
 
-        // Only the fault search's wins have a text.
-        Assert.Equal(new Verdict(VerdictKind.Breakable), verdict);
+        Assert.Contains("refunded twice", verdict.Text);
     }
 
     [Fact]
@@ -126,60 +177,17 @@ public sealed class GreenVerdictTests
             Refund(sim);
         }, new() { Faults = [FaultKind.Loss] });
 
-        Assert.Equal(new Verdict(VerdictKind.Breakable), verdict);
-    }
-
-    [Theory]
-    [InlineData(Outages.Permanent, "Unbroken")]
-    [InlineData(Outages.Both, "Breakable")]
-    public void Search_InARoundWhoseCrashesNeverEnd_RestartsNoNode(Outages outages, string kind)
-    {
-        var verdict = Judge(sim =>
-        {
-            var starts = 0;
-            sim.AddService("web", web =>
-            {
-                starts++;
-                web.Map("page", () => "OK");
-            });
-            sim.AddUser("Ann", ann => ann.Call("web", "page"));
-            sim.Never("web restarts", () => starts > 1);
-            sim.RunFor(10.Seconds);
-        }, new() { Faults = [FaultKind.Crash], Outages = outages });
-
-        Assert.Equal(kind, $"{verdict.Kind}");
-    }
-
-    [Theory]
-    [InlineData(FaultKind.Partition)]
-    [InlineData(FaultKind.Loss)]
-    public void Search_LeavesTheLinksOfASparedNodeAlone(FaultKind kind)
-    {
-        static void Report(Simulation sim)
-        {
-            var reports = 0;
-            sim.AddService("audit", audit => audit.Map("report", () => { reports++; }));
-            sim.AddService("db", db => db.Map("report", () => { }));
-            sim.AddService("web", web => web.Every(1.Seconds, () =>
-            {
-                web.Send("audit", "report");
-                web.Send("db", "report");
-            }));
-            sim.Never("a report is missing", () => reports < (int)sim.Now.TotalSeconds - 1);
-            sim.RunFor(10.Seconds);
-        }
-
-        Assert.Equal(VerdictKind.Breakable, Judge(Report, new() { Faults = [kind] }).Kind);
-        Assert.Equal(VerdictKind.Unbroken, Judge(Report, new() { Faults = [kind], Spared = ["audit"] }).Kind);
+        Assert.Contains("refunded twice", verdict.Text);
     }
 
     [Fact]
     public void Confirm_OfADesignThatNoSettingBreaks_NamesTheFaultThatDoes()
     {
-        var verdict = JudgePanel(ui => NetworkAttack.Confirm(ui, Refund, new() { Faults = [FaultKind.Delay] }));
+        var verdict = JudgePanel(ui => NetworkAttack.Confirm(ui, Refund));
 
         Assert.Equal(VerdictKind.Breakable, verdict.Kind);
-        Assert.Matches("refunded twice.*“refund”.*late", verdict.Text);
+        Assert.Matches("refunded twice.*refund", verdict.Text);
+        Assert.StartsWith("Ann is refunded twice", Assert.IsType<Diagram>(verdict.Draw!()).AltText);
     }
 
     [Fact]
@@ -187,11 +195,35 @@ public sealed class GreenVerdictTests
         VerdictKind.Unbroken, JudgePanel(ui => NetworkAttack.Confirm(ui, Job(Fault.Crash("primary"), "finish"))).Kind);
 
     [Fact]
-    public void Confirm_OfADesignThatASettingBreaks_RunsNothing()
-    {
-        var verdict = JudgePanel(ui => NetworkAttack.Confirm(ui, _ => Assert.Fail("It ran.")), isMet: true);
+    public void Panel_WithoutRules_IsNeverGreen() => Assert.Equal(VerdictKind.Unclear, JudgePanel(_ => { }).Kind);
 
-        Assert.Equal(new Verdict(VerdictKind.Breakable), verdict);
+    [Fact]
+    public void Panel_WithASettingThatDoesOtherHarm_NamesThatSettingAndHarm()
+    {
+        var verdict = JudgePanel(ui =>
+        {
+            var isFull = ui.Slider("Load", 1, 3, start: 1) == 2;
+            ui.Outcome(isFull ? "overload" : "copes", isFull ? OutcomeKind.Harm : OutcomeKind.Safe);
+            NetworkAttack.Confirm(ui, Job(Fault.Crash("primary"), "finish"));
+        });
+
+        Assert.Matches("Load.*2.*overload", verdict.Text);
+        Assert.Equal("2", verdict.Setting!["Load"]);
+    }
+
+    [Theory]
+    [InlineData(0, "Unclear")]
+    [InlineData(2, "Unbroken")]
+    [InlineData(3, "Breakable")]
+    public void Confirm_WithCases_IsGreenOnlyIfThereAreSomeAndNoneDoesHarm(int count, string kind)
+    {
+        var cases = Enumerable.Range(1, count)
+            .Select(users => new DesignCase($"With {users} users", users > 2 ? "it's full" : null, () => users));
+
+        var verdict = JudgePanel(ui => NetworkAttack.Confirm(ui, cases, "crowds"));
+
+        Assert.Equal(kind, $"{verdict.Kind}");
+        Assert.Equal(count > 2 ? 3 : null, verdict.Draw?.Invoke());
     }
 
     [Fact]
@@ -203,17 +235,37 @@ public sealed class GreenVerdictTests
     private static Verdict Judge(Action<Simulation> scenario, AttackOptions? options = null) =>
         new Game(scenario, "Scenario", options ?? new()).Judge();
 
-    private static Verdict JudgePanel(Action<ControlPanel> addCheck, bool isMet = false)
+    private static Verdict JudgePanel(Action<ControlPanel> addCheck)
     {
         var panel = new ControlPanel(new Dictionary<string, string> { [ControlPanel.VerdictKey] = "" });
         panel.Call(ui =>
         {
-            ui.AttackGoal("Break it.", isMet);
+            ui.AttackGoal("Break it.", isMet: false);
             addCheck(ui);
             return null;
         });
         return panel.Verdict!;
     }
+
+    private static Action<Simulation> HarmedBy(FaultKind kind) => sim =>
+    {
+        sim.AddDurableService("db", db => db.Map((long _) => "OK"));
+        sim.AddService("web", web => web.Map("page", () => web.Call("db", web.Now.Ticks)));
+        sim.AddUser("Ann", ann => ann.Call("web", "page"));
+        sim.AddUser("Bob", after: 1.Seconds, bob => bob.Call("web", "page"));
+        sim.Never("the fault strikes", () => sim.Faults.Schedule.Faults.Any(each => each.Fault.Kind == kind));
+        sim.RunFor(10.Seconds);
+    };
+
+    private static Action<Simulation> ShowAddress(bool isHardCoded) => sim =>
+    {
+        var address = NetworkAttack.Vary("Oak St", "Mill Rd");
+        string? shown = null;
+        sim.AddDurableService("db", db => db.Map("address?", () => isHardCoded ? "Oak St" : address));
+        sim.AddUser("Ann", async ann => shown = await ann.Call<string>("db", "address?"));
+        sim.Never("the address is wrong", () => shown is not null && shown != address);
+        sim.RunFor(10.Seconds);
+    };
 
     private static Action<Simulation> Job(Fault toSurvive, string standbyRequest) => sim =>
     {
