@@ -6,6 +6,7 @@
 import { writeFileSync } from "node:fs";
 import { fileURLToPath } from "node:url";
 import { chromium } from "../../../artifacts/bin/Chapters.Tests/.playwright/package/index.mjs";
+import { winAndFix } from "./capture-round.mjs";
 
 const [commit, book] = process.argv.slice(2);
 if (!book) throw new Error("Usage: node capture-browser.mjs COMMIT BOOK_URL");
@@ -70,6 +71,13 @@ async function guess() {
   await cell("heal-run").locator(".picks").getByText("2 books").click();
   await cell("race").locator(".guess .show").click();
   await cell("search").locator(".picks").getByText("yes").click();
+}
+
+async function playRound() {
+  await winAndFix(cell("restart-attack").locator("control-panel"), async (code) => {
+    await edit("web-server", code);
+    await cell("web-server").locator(".run").click();
+  });
 }
 
 /** The shared answer needs an added cell, so the link holds both kinds of cell. */
@@ -188,6 +196,7 @@ async function play(fragment) {
 await solveStage();
 await open("00-start-here.html");
 await guess();
+await playRound();
 const shared = await shareAnswer();
 await keepBothAnswers(shared.link);
 await solve("ex1-stub");

@@ -11,6 +11,7 @@ import { dirname, join } from "node:path";
 import { createInterface } from "node:readline";
 import { fileURLToPath } from "node:url";
 import { chromium } from "../../../artifacts/bin/Chapters.Tests/.playwright/package/index.mjs";
+import { GOAL, winAndFix } from "./capture-round.mjs";
 
 const [commit, checkout] = process.argv.slice(2);
 const codeServer = process.env.FUNDAMENTALS_CODE_SERVER;
@@ -89,6 +90,39 @@ async function answer() {
     await until(() => readFileSync(answers, "utf8") !== before);
   }
   copyFileSync(answers, pathOf(`${commit}.answers.json`));
+}
+
+/** Turns the mouse wheel until something above is in view, because the editor renders only what is near. */
+async function scrollUpTo(target) {
+  await until(async () => {
+    const box = await target.isVisible() ? await target.boundingBox() : null;
+    if (box?.y > 150 && box.y < 600) return true;
+    await page.mouse.move(375, 500);
+    const direction = box?.y >= 600 ? 1 : -1;
+    for (let turn = 0; turn < 4; turn++) await page.mouse.wheel(0, 120 * direction);
+    return false;
+  });
+}
+
+async function runWebServer(code) {
+  const line = page.locator(".view-line", { hasText: /void\sWebServer/ }).first();
+  await scrollUpTo(line);
+  await line.click();
+  // VS Code sends Ctrl+A to an output until it hears that the focus has left.
+  await until(async () => {
+    await page.keyboard.press("Control+a");
+    return await page.locator(".monaco-editor.focused .selected-text").count() > 0;
+  });
+  await page.keyboard.insertText(code);
+  await page.keyboard.press("Control+Enter");
+}
+
+async function playRound() {
+  const panel = text().locator("control-panel", { hasText: GOAL });
+  await scrollUpTo(panel);
+  await winAndFix(panel, runWebServer);
+  await until(() => ['"won"', '"fixed"'].every((feat) => readFileSync(answers, "utf8").includes(feat)));
+  await page.locator(".tab.active.dirty").waitFor({ state: "detached" });
 }
 
 /** Runs in the page, because code-server keeps an extension's workspace state in the browser. */
@@ -170,6 +204,7 @@ try {
   await page.goto(`${await addressOf(server)}?folder=${encodeURIComponent(workspace)}`);
   await keepEarlierVersion();
   await readToTheEnd();
+  await playRound();
   await answer();
   await replaceWorkAndExport();
 } finally {
