@@ -17,6 +17,7 @@ interface Export {
   answers?: unknown[];
   missions?: string[];
   reviews?: unknown[];
+  rounds?: unknown[];
 }
 
 // The sets ignore the order of a browser's local storage, which is arbitrary.
@@ -25,11 +26,12 @@ function contentOf(store: Store): unknown {
   const cells = pages.flatMap((page) => [...store.cells(page)].map(([cell, work]) => ({ page, cell, work })));
   const answers = pages.flatMap((page) => store.answers(page).map((answer) => ({ page, ...answer })));
   const reviews = pages.map((page) => ({ page, schedule: store.schedule(page) })).filter(({ schedule }) => schedule);
-  return expectedFrom({ solved, cells, bookmark, answers, missions: store.missions.solved, reviews });
+  const [missions, rounds] = [store.missions.solved, store.rounds.ticks];
+  return expectedFrom({ solved, cells, bookmark, answers, missions, reviews, rounds });
 }
 
-function expectedFrom({ solved, cells, bookmark, answers, missions = [], reviews }: Export): unknown {
-  return { solved, cells: new Set(cells), bookmark, answers: new Set(answers), missions, reviews: new Set(reviews) };
+function expectedFrom({ solved, cells, bookmark, answers, missions = [], reviews, rounds = [] }: Export): unknown {
+  return { solved, cells: new Set(cells), bookmark, answers: new Set(answers), missions, reviews: new Set(reviews), rounds };
 }
 
 for (const commit of releasesWith("export")) {
@@ -48,7 +50,9 @@ for (const commit of releasesWith("export")) {
     assert.ok(results.length > 0);
     for (const [key, json] of results) {
       const [, path, cell] = key.split(" ");
-      assert.deepEqual({ version: 1, ...store.result(path!.slice(1), cell!) }, JSON.parse(json));
+      const page = path!.slice(1);
+      const read = key.endsWith(" all cells") ? { findings: store.findings(page) } : store.result(page, cell!);
+      assert.deepEqual({ version: 1, ...read }, JSON.parse(json));
     }
   });
 

@@ -20,8 +20,8 @@ public sealed class WorkspaceFeatureTests
     public static TheoryData<string, string> ReleasedVerdicts => Rotation.Includes(FirstChapter)
         ? [("ebbf8e6a", "Correct."), ("909d16e1", "Not quite."), ("88bc5118", "Not quite."),
             ("878e7b8f", "Not quite."), ("2550597c", "Not quite."), ("a88ec3be", "Not quite."),
-            ("94960a2d", "Not quite."), ("30c6a4aa", "Not quite.")]
-        : [("30c6a4aa", "Not quite.")];
+            ("94960a2d", "Not quite."), ("30c6a4aa", "Not quite."), ("e9afb741", "Not quite.")]
+        : [("e9afb741", "Not quite.")];
 
     [Theory]
     [MemberData(nameof(ReleasedVerdicts))]
@@ -69,6 +69,21 @@ public sealed class WorkspaceFeatureTests
         await prediction.WaitForAsync(Attached);
 
         static bool IsEdited(NotebookDocument notebook) => notebook.Cells.Any(cell => cell.Source.Contains("// Mine."));
+    }
+
+    [Theory]
+    [MemberData(nameof(Releases.WithRounds), MemberType = typeof(Releases))]
+    public async Task ReleasedAnswers_WithARoundThatWasWonAndFixed_ShowBothTicks(string commit)
+    {
+        await using var server = new CodeServer { IsTrusted = true };
+        await server.InstallAsync();
+        File.Copy(Release.PathOf($"{commit}.answers.json"), Path.Combine(server.Workspace, ".answers.json"));
+        var window = await server.OpenAsync(FirstChapter);
+        await window.Row("Continue").WaitForAsync();
+
+        var panel = await window.ScrollToAsync(window.Text.Locator("control-panel", new() { HasText = "Ann's book vanish" }));
+
+        await panel.Locator(".earlier").GetByText("won and fixed").WaitForAsync();
     }
 
     [Fact]

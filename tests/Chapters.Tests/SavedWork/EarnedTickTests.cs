@@ -16,6 +16,7 @@ public sealed class EarnedTickTests
     [InlineData("a88ec3be", 19, false)]
     [InlineData("94960a2d", 19, false)]
     [InlineData("30c6a4aa", 19, false)]
+    [InlineData("e9afb741", 19, false)]
     public void Exercises_ThatEarnedATick_StillDo(string commit, int chapters, bool countedGoingDeeper) =>
         Assert.All(Book.Chapters.Select(row => row.Data).Take(chapters), chapter =>
         {

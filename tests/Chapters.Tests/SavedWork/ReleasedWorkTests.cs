@@ -54,6 +54,21 @@ public sealed class ReleasedWorkTests(LiveBook book, FrozenLiveBook frozen)
             list!.AsArray().Select(item => item!.ToJsonString()).Order(StringComparer.Ordinal);
     }
 
+    [Theory]
+    [MemberData(nameof(Releases.WithRounds), MemberType = typeof(Releases))]
+    public async Task Storage_WithARoundThatWasWonAndFixed_ShowsBothTicks(string commit)
+    {
+        var open = await book.OpenAsync();
+        await open.ReplaceStorageAsync(Release.ReadSample(commit, "storage"));
+
+        await open.ReopenAsync();
+
+        var ticks = open.Cell("restart-attack").Locator(".earlier");
+        await Expect(ticks).ToContainTextAsync("won and fixed");
+        await Expect(ticks).ToBeVisibleAsync();
+        Assert.Empty(open.Problems);
+    }
+
     [Fact]
     [Trait("Runs", "InFull")]
     public async Task Storage_InTheChapterThatItCameFrom_IsAllInPlace()
