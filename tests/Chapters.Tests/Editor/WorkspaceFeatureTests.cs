@@ -1,4 +1,5 @@
 using System.IO.Compression;
+using System.Text.Json.Nodes;
 using Chapters.Tests.SavedWork;
 using Fundamentals.Exercises;
 using Fundamentals.Notebooks.Display;
@@ -43,7 +44,17 @@ public sealed class WorkspaceFeatureTests
         await window.SavedAsync(FirstChapter, IsEdited);
 
         await window.CommandAsync("Course: Restore This Cell");
-        await window.Page.GetByText("from an earlier version of the course").First.WaitForAsync();
+        // The newest release's chapter is today's until that changes.
+        if (EditionOf(release.Read($"workspace/{FirstChapter}")) == EditionOf(original))
+        {
+            await window.SavedAsync(FirstChapter, notebook => !IsEdited(notebook));
+            await window.Button("Undo").ClickAsync();
+        }
+        else
+        {
+            await window.Page.GetByText("from an earlier version of the course").First.WaitForAsync();
+        }
+
         await window.SavedAsync(FirstChapter, IsEdited);
 
         await window.CommandAsync("Course: Start This Chapter Over");
@@ -69,6 +80,8 @@ public sealed class WorkspaceFeatureTests
         await prediction.WaitForAsync(Attached);
 
         static bool IsEdited(NotebookDocument notebook) => notebook.Cells.Any(cell => cell.Source.Contains("// Mine."));
+
+        static string? EditionOf(string json) => (string?)JsonNode.Parse(json)!["metadata"]!["course"]?["edition"];
     }
 
     [Theory]
