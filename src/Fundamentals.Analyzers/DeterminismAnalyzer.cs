@@ -6,14 +6,15 @@ namespace Fundamentals.Analyzers;
 
 /// <summary>
 /// Warns when a client, a node or a helper that they call uses the wall clock, unseeded randomness or another thread.
-/// In a notebook, it also warns when the changed copy of an immutable value is discarded.
+/// It also warns when a message is tested for a union and, in a notebook, when the changed copy of an immutable value
+/// is discarded.
 /// </summary>
 [DiagnosticAnalyzer(LanguageNames.CSharp)]
 public sealed class DeterminismAnalyzer : DiagnosticAnalyzer
 {
     /// <inheritdoc/>
     public override ImmutableArray<DiagnosticDescriptor> SupportedDiagnostics { get; } =
-        ImmutableArray.Create(Rules.WallClock, Rules.Unseeded, Rules.OtherThread);
+        ImmutableArray.Create(Rules.WallClock, Rules.Unseeded, Rules.OtherThread, Rules.UnionMatch);
 
     /// <summary>Finds the warnings for a project or a notebook cell. The notebook host calls this by name.</summary>
     /// <param name="compilation">The project, or a script submission whose predecessors are the earlier cells.</param>
@@ -21,6 +22,7 @@ public sealed class DeterminismAnalyzer : DiagnosticAnalyzer
     public static IEnumerable<Diagnostic> Analyze(Compilation compilation, CancellationToken cancellationToken)
     {
         var warnings = new CallerSearch(compilation, cancellationToken).FindWarnings();
+        warnings.AddRange(UnionMatches.FindWarnings(compilation));
 
         // This rule guesses from the names that notebooks use, so it applies only to cells.
         if (compilation is { ScriptCompilationInfo: not null })

@@ -30,4 +30,10 @@ internal static class Rules
         "A cell discards the changed copy of an immutable value",
         "{0} returns a new value and leaves the original unchanged, so this call has no effect. Assign its result.",
         "Usage", DiagnosticSeverity.Warning, isEnabledByDefault: true);
+
+    public static readonly DiagnosticDescriptor UnionMatch = new(
+        "SIM005",
+        "A message or timer is tested for a union",
+        "A union travels as its case, so this is never a {0}. Match its cases, or use message.Is(out {0} body).",
+        "Usage", DiagnosticSeverity.Warning, isEnabledByDefault: true);
 }

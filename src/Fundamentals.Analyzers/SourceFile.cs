@@ -14,6 +14,9 @@ internal sealed class SourceFile(Compilation compilation, SyntaxTree tree)
     /// <summary>The index entry for <c>foreach</c> loops.</summary>
     public const string Loops = "foreach()";
 
+    /// <summary>The index entry for the declarations of unions.</summary>
+    public const string Unions = "union()";
+
     private static readonly ConditionalWeakTable<SyntaxTree, ILookup<string, SyntaxNode>> Indexes = new();
 
     private readonly ILookup<string, SyntaxNode> _index = Indexes.GetValue(tree, BuildIndex);
@@ -61,6 +64,7 @@ internal sealed class SourceFile(Compilation compilation, SyntaxTree tree)
         ImplicitObjectCreationExpressionSyntax or ConstructorInitializerSyntax or PrimaryConstructorBaseTypeSyntax =>
             UnnamedConstructors,
         CommonForEachStatementSyntax => Loops,
+        TypeDeclarationSyntax { Keyword.Text: "union" } => Unions,
         _ => null,
     };
 }

@@ -45,6 +45,7 @@ internal static class MessageText
             return value switch
             {
                 null => "null",
+                IUnion union => Write(union.Value, depth),
                 bool flag => flag ? "true" : "false",
                 string text => $"\"{Font.Clean(text, MaxValue)}\"",
                 ILabeled labeled => $"{labeled.Label}",
@@ -84,7 +85,9 @@ internal static class MessageText
 
     // The compiler names a property's field <Name>k__BackingField.
     public static IEnumerable<(string Name, object? Value)> FieldsOf(object value) => FieldsOf(value.GetType())
-        .Take(MaxFields).Select(field => (field.Name.TrimStart('<').Split('>')[0], field.GetValue(value)));
+        .Take(MaxFields).Select(field => (field.Name.TrimStart('<').Split('>')[0], CaseOf(field.GetValue(value))));
+
+    private static object? CaseOf(object? value) => value is IUnion union ? CaseOf(union.Value) : value;
 
     private static IEnumerable<FieldInfo> FieldsOf(Type? type) => type is null
         ? []

@@ -9,11 +9,11 @@ public static class BodyType
     /// <summary>
     /// Returns the name of a body's type, such as <c>Write</c>, <c>string</c> or <c>Batch&lt;int&gt;</c>.
     /// </summary>
-    /// <param name="body">The body.</param>
+    /// <param name="body">The body. A union is named after its case.</param>
     public static string NameOf(object body)
     {
         ArgumentNullException.ThrowIfNull(body);
-        return Names.GetValue(body.GetType(), NameOf);
+        return Names.GetValue((Unions.Unwrap(body) ?? body).GetType(), NameOf);
     }
 
     private static string NameOf(Type type)

@@ -19,7 +19,7 @@ public interface IStateMachine
 
     /// <summary>Called when a timer fires.</summary>
     /// <param name="node">The node that this state machine runs on.</param>
-    /// <param name="timer">The object that was passed to <see cref="INode.SetTimer"/>.</param>
+    /// <param name="timer">The object that was passed to <see cref="INode.SetTimer"/>, or a union's case.</param>
     void TimerFired(INode node, object timer)
     {
     }

@@ -8,16 +8,30 @@ namespace Fundamentals.Simulator;
 /// <param name="Request">The request ID, which a request and its responses share, or 0 for a one-way message.</param>
 public sealed record Message(long Id, string From, string To, object Body, long Request = 0)
 {
+    /// <summary>
+    /// Gets the payload. A union travels as its case, so match this against a case, or use <see cref="Is"/>.
+    /// </summary>
+    public object Body { get; init => field = Unions.Unwrap(value)!; } = Unions.Unwrap(Body)!;
+
+    /// <summary>Says whether the body has a type, or is a case of that union.</summary>
+    /// <typeparam name="T">The type, such as a union for an exhaustive <c>switch</c>.</typeparam>
+    /// <param name="body">The body as that type.</param>
+    public bool Is<T>([MaybeNullWhen(false)] out T body) => Unions.Is(Body, out body);
+
     /// <summary>Returns the sender, receiver and body as text.</summary>
     public override string ToString() => $"{From} → {To}: {LabelOf(Body)}";
 
     /// <summary>Returns the text that diagrams and trace tables show for a message body.</summary>
     /// <param name="body">The body. Its <c>ToString()</c> is used unless it implements <see cref="ILabeled"/>.</param>
-    public static string LabelOf(object body) => body is ILabeled labeled ? labeled.Label : $"{body}";
+    public static string LabelOf(object body) => Unions.Unwrap(body) switch
+    {
+        ILabeled labeled => labeled.Label,
+        var other => Unions.TextOf(other) ?? "",
+    };
 
     internal static void RequireBody(object? body)
     {
-        if (body is null)
+        if (Unions.Unwrap(body) is null)
             throw new ArgumentNullException(nameof(body), "A message cannot be null. To represent a missing value, send an empty string or a record of your own.");
     }
 }

@@ -165,7 +165,8 @@ public abstract class Protocol(Peers peers) : IStateMachine
     {
         var call = new QuorumCall(
             this, nodes, request, quorum, retryInterval,
-            isReply: body => body is TReply, then: replies => then([.. replies.Cast<TReply>()]));
+            isReply: body => Unions.Is<TReply>(body, out _),
+            then: replies => then([.. replies.Select(Unions.Cast<TReply>)]));
         call.Begin(timeout, otherwise);
         return call;
     }

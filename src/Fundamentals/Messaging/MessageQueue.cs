@@ -74,7 +74,7 @@ public sealed class MessageQueue : Protocol, IHasState
         switch (message.Body)
         {
             case Publish publish:
-                _messages.Add(new QueuedMessage(++_lastSequenceNumber, publish.Body));
+                _messages.Add(new QueuedMessage(++_lastSequenceNumber, Unions.Unwrap(publish.Body) ?? publish.Body));
                 Reply(message, new Published());
                 break;
             case Acknowledge acknowledge:
@@ -157,7 +157,7 @@ public sealed record QueueOptions
 public sealed record Publish(object Body) : ILabeled
 {
     /// <inheritdoc/>
-    string ILabeled.Label => $"publish {Body}";
+    string ILabeled.Label => $"publish {Unions.TextOf(Body)}";
 }
 
 /// <summary>A publisher confirm: the queue has stored the message durably.</summary>

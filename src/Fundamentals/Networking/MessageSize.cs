@@ -25,7 +25,7 @@ public static class MessageSize
     public static int Of(object body)
     {
         ArgumentNullException.ThrowIfNull(body);
-        return Overhead + body switch
+        return Overhead + Unions.Unwrap(body) switch
         {
             ISized sized => sized.Bytes,
             byte[] bytes => bytes.Length,

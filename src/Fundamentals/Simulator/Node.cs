@@ -113,7 +113,7 @@ internal sealed class Node : INode, IReceiver
 
     public IDisposable SetTimer(TimeSpan after, object timer)
     {
-        ArgumentNullException.ThrowIfNull(timer);
+        timer = Unions.Unwrap(timer) ?? throw new ArgumentNullException(nameof(timer));
         ArgumentOutOfRangeException.ThrowIfLessThan(after, TimeSpan.Zero);
         _simulation.Guard.Loop.RequireInside("SetTimer");
         var pending = new NodeTimer(this, timer);

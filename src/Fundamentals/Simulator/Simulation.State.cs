@@ -51,9 +51,10 @@ public sealed partial class Simulation
         }
 
         var read = app.ReadState ?? throw MistakeInRule($"Call Show in {service}'s startup, to say what it holds.");
-        return read() switch
+        var shown = read();
+        return (shown is T ? shown : Unions.Unwrap(shown)) switch
         {
-            T state => state,
+            var state when Unions.Is<T>(state, out var typed) => typed,
             NodeState { Value: T value } => value,
             null or NodeState { Value: null } => default,
             var other => throw MistakeInRule(

@@ -31,6 +31,7 @@ internal static class UserResults
         // These come from a handler that returns nothing, and from Task.WhenAny.
         Handler.Ok or Task => Finishes,
         null => "null",
+        IUnion union when Unions.HidesCase(union) => TextOf(union.Value),
         IFormattable number => number.ToString(format: null, CultureInfo.InvariantCulture),
         _ => StatusOf(value) ?? ShownState.TextOf(value) ?? "nothing",
     };

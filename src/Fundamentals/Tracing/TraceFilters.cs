@@ -68,7 +68,7 @@ public static class TraceFilters
     /// <param name="trace">The trace.</param>
     /// <param name="body">A condition that the body must also meet. Default: none.</param>
     public static Trace Messages<T>(this Trace trace, Func<T, bool>? body = null) =>
-        trace.Where(traceEvent => traceEvent.Message?.Body is T typed && (body is null || body(typed)));
+        trace.Where(happened => Unions.Is<T>(happened.Message?.Body, out var typed) && (body is null || body(typed)));
 
     /// <summary>Keeps the events that meet a condition.</summary>
     /// <param name="trace">The trace.</param>

@@ -58,7 +58,7 @@ internal sealed class Execution(ExplorationOptions options, ExplorationGuard gua
         var id = client.NextNumber();
         var request = new Message(id, name, to, body, id);
         client.Requests.Enqueue(new PendingMessage(request, receiver, client.History.Then(id)));
-        AddToChecksum(receiver.Index, body);
+        AddToChecksum(receiver.Index, request.Body);
     }
 
     public ExploredNode FindNode(string name) => Find(Nodes, name) ?? throw Unknown("node", name, Nodes);
@@ -126,7 +126,7 @@ internal sealed class Execution(ExplorationOptions options, ExplorationGuard gua
         var message = new Message(from.NextNumber(), from.Name, to, body, request);
         var sent = tracer?.Send(message) ?? 0;
         Sent?.Add(message);
-        AddToChecksum(receiver.Index, body);
+        AddToChecksum(receiver.Index, message.Body);
         if (receiver is not ExploredNode node)
         {
             ((ExploredClient)receiver).Receive(message);

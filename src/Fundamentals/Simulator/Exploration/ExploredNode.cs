@@ -75,7 +75,7 @@ internal sealed class ExploredNode(Execution execution, string name, int index, 
 
     public IDisposable SetTimer(TimeSpan after, object timer)
     {
-        ArgumentNullException.ThrowIfNull(timer);
+        timer = Unions.Unwrap(timer) ?? throw new ArgumentNullException(nameof(timer));
         ArgumentOutOfRangeException.ThrowIfLessThan(after, TimeSpan.Zero);
         return execution.SetTimer(this, after, timer);
     }

@@ -101,7 +101,8 @@ internal static class ValueText
         var isRecord = type.GetMethod("PrintMembers", BindingFlags.Instance | BindingFlags.NonPublic) is not null;
         var isCode = type.IsAssignableTo(typeof(Delegate)) || type.IsAssignableTo(typeof(IEnumerator));
         var isFromCell = type.Namespace is null && !isCode;
-        var isData = isRecord || isFromCell || IsPair(type) || type.IsAssignableTo(typeof(ITuple));
+        var isData = isRecord || isFromCell || IsPair(type) || type.IsAssignableTo(typeof(ITuple))
+            || type.IsAssignableTo(typeof(IUnion));
         return isData ? [.. AllFields(type).Take(MaxFields)] : null;
     });
 

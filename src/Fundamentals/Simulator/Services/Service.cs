@@ -41,25 +41,27 @@ public sealed class Service : Caller
 
     internal IEnumerable<Handler> Handlers => _handlers.Values;
 
-    /// <summary>Handles the requests of one type, as in <c>app.Map(async (Pay pay) => …)</c>.</summary>
+    /// <summary>
+    /// Handles the requests of one type, as in <c>app.Map(async (Pay pay) => …)</c>, or all the cases of a union.
+    /// </summary>
     /// <param name="handler">
     /// Returns the response, which is "OK" if it returns nothing. If it throws, the caller gets an
     /// <see cref="UnavailableException"/>, which like an HTTP 500 doesn't say what was done before that.
     /// </param>
     public void Map<TRequest, TResponse>(Func<TRequest, Task<TResponse>> handler) =>
-        Add(typeof(TRequest), handler, Handler.OfTask<TResponse>(body => handler((TRequest)body)));
+        Add(typeof(TRequest), handler, Handler.OfTask<TResponse>(body => handler(Unions.Cast<TRequest>(body))));
 
     /// <inheritdoc cref="Map{TRequest, TResponse}(Func{TRequest, Task{TResponse}})"/>
     public void Map<TRequest>(Func<TRequest, Task> handler) =>
-        Add(typeof(TRequest), handler, Handler.OfTask(body => handler((TRequest)body)));
+        Add(typeof(TRequest), handler, Handler.OfTask(body => handler(Unions.Cast<TRequest>(body))));
 
     /// <inheritdoc cref="Map{TRequest, TResponse}(Func{TRequest, Task{TResponse}})"/>
     public void Map<TRequest, TResponse>(Func<TRequest, TResponse> handler) =>
-        Add(typeof(TRequest), handler, Handler.OfResult<TResponse>(body => handler((TRequest)body)));
+        Add(typeof(TRequest), handler, Handler.OfResult<TResponse>(body => handler(Unions.Cast<TRequest>(body))));
 
     /// <inheritdoc cref="Map{TRequest, TResponse}(Func{TRequest, Task{TResponse}})"/>
     public void Map<TRequest>(Action<TRequest> handler) =>
-        Add(typeof(TRequest), handler, Handler.OfAction(body => handler((TRequest)body)));
+        Add(typeof(TRequest), handler, Handler.OfAction(body => handler(Unions.Cast<TRequest>(body))));
 
     /// <summary>Handles a request that is only a word, as in <c>app.Map("status", () => …)</c>.</summary>
     /// <param name="request">The request's exact text.</param>
@@ -133,7 +135,7 @@ public sealed class Service : Caller
             return exact;
         foreach (var (request, handler) in _handlers)
         {
-            if (request is Type baseType && baseType.IsInstanceOfType(body))
+            if (request is Type baseOrUnion && Unions.Convert(body, baseOrUnion) is not null)
                 return handler;
         }
 

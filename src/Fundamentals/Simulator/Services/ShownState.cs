@@ -10,7 +10,7 @@ internal static class ShownState
         try
         {
             var state = app.ReadState!();
-            return state as NodeState ?? new NodeState(TextOf(state));
+            return Unions.Unwrap(state) as NodeState ?? new NodeState(TextOf(state));
         }
         catch (Exception error) when (error is not (OperationCanceledException or ThreadInterruptedException))
         {
@@ -23,13 +23,15 @@ internal static class ShownState
 
     public static string? TextOf(object? state)
     {
-        var text = state?.ToString();
+        if (Unions.HidesCase(state))
+            return TextOf(((IUnion)state).Value);
+        var text = Unions.TextOf(state);
         if (state is string or not IEnumerable || text != state.GetType().ToString())
             return text;
 
         // A collection prints only the name of its type.
         var items = state is IDictionary entries
-            ? entries.Keys.Cast<object>().Select(key => $"{key} = {TextOf(entries[key])}")
+            ? entries.Keys.Cast<object>().Select(key => $"{Unions.TextOf(key)} = {TextOf(entries[key])}")
             : ((IEnumerable)state).Cast<object?>().Select(TextOf);
         var list = string.Join(", ", items);
         return list == "" ? null : list;

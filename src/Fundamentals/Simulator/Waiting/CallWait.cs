@@ -65,17 +65,20 @@ internal sealed class TypedCall<T>(Caller caller) : CallWait(caller)
     {
         if (Body is null)
             Fail(Responses.TimeoutOf(Caller, Request, Limit));
-        else if (Body is Refusal refusal && (Body is not T || Responses.IsAlwaysError(refusal, Caller, Request)))
+        else if (Body is Refusal refusal && !IsExpected(refusal))
             Fail(Responses.ErrorOf(Request, refusal));
-        else if (Body == Responses.Nothing && default(T) is null)
+        else if (Body == Responses.Nothing && default(T) is null or IUnion)
             _done.SetResult(default!);
-        else if (Body is T response)
+        else if (Unions.Is<T>(Body, out var response))
             _done.SetResult(response);
         else
             Reject(Responses.WrongType(Request, Body, expected: typeof(T)));
     }
 
     protected override void Cancel(CancellationToken token) => _done.SetCanceled(token);
+
+    private bool IsExpected(Refusal refusal) =>
+        Unions.Is<T>(refusal, out _) && !Responses.IsAlwaysError(refusal, Caller, Request);
 
     private void Fail(Exception error)
     {

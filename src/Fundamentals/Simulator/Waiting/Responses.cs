@@ -10,8 +10,12 @@ internal static class Responses
     private const string IsRefused = "is refused";
 
     /// <summary>Converts what a handler returned into a message's body.</summary>
-    public static object Of(object? result) =>
-        result is Refusal refusal ? refusal with { IsFromService = true } : result ?? Nothing;
+    public static object Of(object? result) => Unions.Unwrap(result) switch
+    {
+        null => Nothing,
+        Refusal refusal => refusal with { IsFromService = true },
+        var body => body,
+    };
 
     /// <summary>Says whether even a call that accepts any type of response throws for this refusal.</summary>
     public static bool IsAlwaysError(Refusal refusal, Caller caller, Message request) =>
