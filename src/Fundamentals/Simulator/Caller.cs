@@ -208,5 +208,7 @@ public abstract class Caller
     internal abstract IDisposable SetAlarm(TimeSpan after, IAlarm alarm);
 
     /// <summary>Handles a task that has just thrown while nothing was awaiting it.</summary>
-    internal abstract void OnBackgroundTaskFaulted(Task task);
+    /// <param name="task">The task.</param>
+    /// <param name="method">Its async method, or null if it has none.</param>
+    internal abstract void OnBackgroundTaskFaulted(Task task, MethodBase? method);
 }

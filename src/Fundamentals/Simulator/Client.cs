@@ -142,7 +142,8 @@ public sealed class Client : Caller, IReceiver
         return timer;
     }
 
-    internal override void OnBackgroundTaskFaulted(Task task) => Simulation.Guard.BackgroundTasks.OnFaulted(this, task);
+    internal override void OnBackgroundTaskFaulted(Task task, MethodBase? method) =>
+        Simulation.Guard.BackgroundTasks.OnFaulted(this, task, method);
 
     private async Task RunAsync()
     {

@@ -64,5 +64,6 @@ internal sealed class ExplorationGuard : SynchronizationContext
 
     private static bool HasAsyncCode(Type type) =>
         typeof(IAsyncStateMachine).IsAssignableFrom(type)
+        || Array.Exists(type.GetMethods(CallSites.Declared), RuntimeAsync.Suspends)
         || Array.Exists(type.GetNestedTypes(BindingFlags.NonPublic), HasAsyncCode);
 }

@@ -6,6 +6,8 @@ namespace Fundamentals.Simulator;
 /// </summary>
 internal sealed class BackgroundTasks(Simulation simulation)
 {
+    private static readonly ConditionalWeakTable<Type, MethodBase?> Methods = [];
+
     private readonly List<(Client Client, Task Task)> _faulted = [];
 
     /// <summary>Gets the tasks that depend on the wait that is ending. Waits end one at a time, and share it.</summary>
@@ -29,12 +31,12 @@ internal sealed class BackgroundTasks(Simulation simulation)
     }
 
     /// <summary>Handles a task that has just thrown while nothing was awaiting it.</summary>
-    public void OnFaulted(Client client, Task task)
+    public void OnFaulted(Client client, Task task, MethodBase? method)
     {
-        if (StateMachineOf(task) is not { } machine || IsLibraryCall(machine))
+        if (method is null || IsLibraryCall(method))
             return;
 
-        if (IsDiscarded(task, client.ScriptModule))
+        if (IsDiscarded(method, client.ScriptModule))
         {
             var who = $"A background task of client {client.Name}";
             simulation.Guard.Fail(simulation.Guard.Diagnosis.Of(who, task.Exception!.InnerException!));
@@ -44,15 +46,18 @@ internal sealed class BackgroundTasks(Simulation simulation)
         _faulted.Add((client, task));
     }
 
-    /// <summary>Says whether a task is certain to come from <c>_ = WorkAsync()</c>, so that nothing can await it.</summary>
-    public static bool IsDiscarded(Task task, Module script)
-    {
-        if (StateMachineOf(task) is not { } machine)
-            return false;
+    /// <summary>Returns the async method that a task belongs to, or null if it has none.</summary>
+    /// <param name="task">The task.</param>
+    /// <param name="frame">Its <see cref="RuntimeAsync.OutermostFrameOf">frame</see> from before it ended.</param>
+    public static MethodBase? MethodOf(Task task, object? frame) =>
+        frame is null ? Methods.GetValue(task.GetType(), FindCompiledMethod) : RuntimeAsync.MethodOf(frame);
 
+    /// <summary>Says whether a method is only called as <c>_ = WorkAsync()</c>, so nothing can await it.</summary>
+    public static bool IsDiscarded(MethodBase method, Module script)
+    {
         // Unless the method is a local function, a script in another assembly may have called it and kept the task.
-        var isLocalFunction = machine.Name.Contains(">g__", StringComparison.Ordinal);
-        return (isLocalFunction || machine.Module == script) && CallSites.AlwaysDiscard(machine);
+        var isLocalFunction = method.Name.Contains(">g__", StringComparison.Ordinal);
+        return (isLocalFunction || method.Module == script) && CallSites.AlwaysDiscard(method);
     }
 
     /// <summary>Warns about the exceptions that are still unobserved when a run ends.</summary>
@@ -73,11 +78,16 @@ internal sealed class BackgroundTasks(Simulation simulation)
     }
 
     // A client may send a request and ignore its outcome, so a timeout in one of our own methods isn't a mistake.
-    private static bool IsLibraryCall(Type machine) =>
-        machine.Assembly.GetName().Name is "Fundamentals.Core" or "Fundamentals";
+    private static bool IsLibraryCall(MethodBase method) =>
+        method.Module.Assembly.GetName().Name is "Fundamentals.Core" or "Fundamentals"
+        || BlockingCall.IsRuntimeType(method.DeclaringType!);
 
-    private static Type? StateMachineOf(Task task) =>
-        task.GetType().GenericTypeArguments is [_, var type] && type.IsAssignableTo(typeof(IAsyncStateMachine))
-            ? type
-            : null;
+    private static MethodBase? FindCompiledMethod(Type task)
+    {
+        if (task.GenericTypeArguments is not [_, var machine] || !machine.IsAssignableTo(typeof(IAsyncStateMachine)))
+            return null;
+        var definition = machine.IsGenericType ? machine.GetGenericTypeDefinition() : machine;
+        return machine.DeclaringType?.GetMethods(CallSites.Declared).FirstOrDefault(method =>
+            method.GetCustomAttribute<AsyncStateMachineAttribute>()?.StateMachineType == definition);
+    }
 }

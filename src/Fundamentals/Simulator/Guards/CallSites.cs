@@ -6,23 +6,20 @@ namespace Fundamentals.Simulator;
 /// </summary>
 internal static class CallSites
 {
-    private const byte Pop = 0x26;
-
-    private const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Static
+    public const BindingFlags Declared = BindingFlags.Instance | BindingFlags.Static
         | BindingFlags.Public | BindingFlags.NonPublic | BindingFlags.DeclaredOnly;
 
-    private static readonly ConditionalWeakTable<Type, object> Cache = [];
+    private const byte Pop = 0x26;
+
+    private static readonly ConditionalWeakTable<MethodBase, object> Cache = [];
 
     /// <summary>Tells whether all callers of an async method, in its own assembly, discard its task.</summary>
-    /// <param name="stateMachine">The state machine that the compiler generated for the method.</param>
-    public static bool AlwaysDiscard(Type stateMachine) =>
-        (bool)Cache.GetValue(stateMachine, static type => Scan(type));
+    public static bool AlwaysDiscard(MethodBase method) => (bool)Cache.GetValue(method, static key => Scan(key));
 
-    private static bool Scan(Type stateMachine)
+    private static bool Scan(MethodBase method)
     {
-        var method = stateMachine.DeclaringType?.GetMethods(Declared).FirstOrDefault(candidate =>
-            candidate.GetCustomAttribute<AsyncStateMachineAttribute>()?.StateMachineType == stateMachine);
-        if (method is null || method.IsVirtual)
+        // Callers refer to these by other tokens.
+        if (method.IsVirtual || method.IsGenericMethod || method.DeclaringType!.IsGenericType)
             return false;
         byte[] reference = BitConverter.GetBytes(method.MetadataToken), discard = [.. reference, Pop];
         try

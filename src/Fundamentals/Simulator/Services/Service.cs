@@ -215,7 +215,8 @@ public sealed class Service : Caller
 
     internal override IDisposable SetAlarm(TimeSpan after, IAlarm alarm) => _host.SetAlarm(after, alarm);
 
-    internal override void OnBackgroundTaskFaulted(Task task) => _host.OnBackgroundTaskFaulted(task);
+    internal override void OnBackgroundTaskFaulted(Task task, MethodBase? method) =>
+        _host.OnBackgroundTaskFaulted(task, method);
 
     private void Every(TimeSpan period, Delegate source, Handler job)
     {

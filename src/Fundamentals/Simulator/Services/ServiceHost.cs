@@ -156,11 +156,11 @@ internal sealed class ServiceHost(Simulation simulation, Action<Service> startup
         return Node.SetTimer(after, alarm);
     }
 
-    public void OnBackgroundTaskFaulted(Task task)
+    public void OnBackgroundTaskFaulted(Task task, MethodBase? method)
     {
         var error = task.Exception!.InnerException!;
         simulation.Trace.Observer?.OnThrown(error);
-        if (!error.IsFailedCall() && BackgroundTasks.IsDiscarded(task, startup.Method.Module))
+        if (!error.IsFailedCall() && method is not null && BackgroundTasks.IsDiscarded(method, startup.Method.Module))
             Report(error);
     }
 

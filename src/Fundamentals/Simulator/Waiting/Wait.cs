@@ -48,6 +48,7 @@ internal abstract class Wait(Caller caller) : IAlarm
         // Completing a task erases its continuations, so look at them first.
         var tasks = Caller.Simulation.Guard.BackgroundTasks;
         var root = AwaitChain.RootOf(Task, tasks.Resumed, out var isShared);
+        var frame = root is null ? null : RuntimeAsync.OutermostFrameOf(root);
         if (isShared && Caller is Service service)
             service.Reject(Escapes.SharedTask);
         else if (_canceledBy.IsCancellationRequested)
@@ -56,7 +57,7 @@ internal abstract class Wait(Caller caller) : IAlarm
             Complete();
 
         if (root is { IsFaulted: true })
-            Caller.OnBackgroundTaskFaulted(root);
+            Caller.OnBackgroundTaskFaulted(root, BackgroundTasks.MethodOf(root, frame));
         else
             tasks.ObserveAbandonedCall();
     }
