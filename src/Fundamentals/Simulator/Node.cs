@@ -264,10 +264,8 @@ internal sealed class Node : INode, IReceiver
                 Start();
             else if (arrival.Timer.IsPending)
                 Fire(arrival.Timer);
-
-            // The backlog is one event, but a rule can break between two of its steps.
             if (_inbox.Count > 0)
-                _simulation.Trace.Invariants?.Check();
+                _simulation.EndStepOfBacklog();
         }
     }
 

@@ -346,6 +346,18 @@ public sealed partial class Simulation : TimeProvider
             MoveClock(until.Ticks);
     }
 
+    /// <summary>
+    /// Call this between two deliveries of what a pause or a hold has buffered. They share an event, but the rules and
+    /// the limits on a step apply to each.
+    /// </summary>
+    internal void EndStepOfBacklog()
+    {
+        Guard.ThrowIfFailed();
+        Trace.Invariants?.Check();
+        Limit?.Check();
+        Guard.StepLimit.BeginStep();
+    }
+
     private void RequireEnd(TimeSpan end, string name)
     {
         if (end.Ticks > _lastTick)

@@ -15,7 +15,7 @@ internal sealed class RunLimit(Simulation simulation, long maxEvents = RunLimit.
 
     public long MaxEvents => maxEvents;
 
-    /// <summary>Gets how the run has exceeded its limit with the latest event, or null if it hasn't.</summary>
+    /// <summary>Gets how the run has exceeded its limit with the latest step, or null if it hasn't.</summary>
     public string? Excess
     {
         get
@@ -27,7 +27,7 @@ internal sealed class RunLimit(Simulation simulation, long maxEvents = RunLimit.
         }
     }
 
-    /// <summary>Call this after every event.</summary>
+    /// <summary>Call this after every step.</summary>
     public void Check()
     {
         if (Excess is { } excess)

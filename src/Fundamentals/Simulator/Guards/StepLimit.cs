@@ -24,11 +24,7 @@ internal sealed class StepLimit(Simulation simulation)
     public void CountStart()
     {
         if (_event != simulation.EventCount)
-        {
-            _event = simulation.EventCount;
-            _starts = 0;
-        }
-
+            BeginStep();
         _starts++;
         if (_starts <= MaxStarts || simulation.Guard.UnderWay is not { } step)
             return;
@@ -40,6 +36,12 @@ internal sealed class StepLimit(Simulation simulation)
 
         // An async helper would keep the exception in the task that the loop ignores, so a cell's loop throws it first.
         _loopBreaker = NotebookHost.ObserveSteps(() => throw error);
+    }
+
+    public void BeginStep()
+    {
+        _event = simulation.EventCount;
+        _starts = 0;
     }
 
     public void Reset()
