@@ -71,8 +71,8 @@ public abstract class FaultInjector
 
     /// <summary>
     /// Crashes a node and cancels its timers. Messages that arrive while it is down are lost, but those it has already
-    /// sent still arrive. When the fault ends, a state machine restarts with its fields, as if they were on disk. A
-    /// service starts afresh, unless it's durable.
+    /// sent still arrive. When the fault ends, a service starts afresh, unless it's durable. A state machine restarts
+    /// with its fields, so to wipe them, call <see cref="Restart"/> with <c>loseMemory</c>.
     /// </summary>
     /// <param name="node">The node.</param>
     /// <exception cref="ArgumentException">There is no such node.</exception>

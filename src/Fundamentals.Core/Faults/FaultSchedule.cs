@@ -58,6 +58,12 @@ public sealed class FaultSchedule
     /// </summary>
     public IReadOnlyList<string> IgnoredRules { get; init; } = [];
 
+    /// <summary>
+    /// Gets whether its crashes wipe the state machines that aren't <see cref="IDurable"/>, as a search's do. Default:
+    /// false, so only a crash with <see cref="Fault.LoseMemory"/> wipes one.
+    /// </summary>
+    public bool WipesMemory { get; init; }
+
     /// <summary>Gets the last time at which a fault begins or ends, or zero if the schedule is empty.</summary>
     public TimeSpan End =>
         Faults.Count == 0 ? TimeSpan.Zero : Faults.Max(fault => Forever.Add(fault.At, fault.For ?? default));
@@ -70,6 +76,8 @@ public sealed class FaultSchedule
             settings.Add($"RunLength = {Code.Of(length)}");
         if (IgnoredRules.Count > 0)
             settings.Add($"IgnoredRules = {Code.Of(IgnoredRules)}");
+        if (WipesMemory)
+            settings.Add("WipesMemory = true");
         if (Faults.Count == 0 && settings.Count == 0)
             return "FaultSchedule.Empty";
         var faults = string.Concat(Faults.Select(fault => $"\n    {fault.ToCode()},"));
@@ -79,4 +87,7 @@ public sealed class FaultSchedule
 
     /// <summary>Returns the schedule as C# code.</summary>
     public override string ToString() => ToCode();
+
+    internal FaultSchedule WipingMemory() =>
+        new(Faults) { RunLength = RunLength, IgnoredRules = IgnoredRules, WipesMemory = true };
 }

@@ -9,9 +9,9 @@ namespace Fundamentals.Simulator;
 /// periodic task.
 /// </summary>
 /// <remarks>
-/// A crash cancels the node's pending calls, waits and timers without running their callbacks. Its fields survive, as
-/// if they were on disk, unless the fault loses its memory. The node keeps handling messages while it waits, so its
-/// state may have changed by the time a callback runs.
+/// A crash cancels the node's pending calls, waits and timers without running their callbacks. A fault search's
+/// crash also wipes its fields, unless it's <see cref="IDurable"/>. The node keeps handling messages while it waits,
+/// so its state may have changed by the time a callback runs.
 /// </remarks>
 /// <param name="peers">This node's name and the names of the other nodes in the protocol.</param>
 public abstract class Protocol(Peers peers) : IStateMachine
@@ -32,6 +32,9 @@ public abstract class Protocol(Peers peers) : IStateMachine
     /// <summary>Gets the simulated node, which provides the clock, random numbers and trace notes.</summary>
     /// <exception cref="InvalidOperationException">The node hasn't started yet.</exception>
     protected internal INode Node => _node ?? throw new InvalidOperationException($"{Me} has not started: what it sends, and its clock, are there from {nameof(Start)} on.");
+
+    /// <summary>Gets how many messages <see cref="IsNew"/> remembers.</summary>
+    internal int SeenMessageCount => _seenMessageIds.Count;
 
     void IStateMachine.Start(INode node)
     {

@@ -15,7 +15,7 @@ namespace Fundamentals.Replication;
 /// one writer. The query phase for multiple writers is from Lynch and Shvartsman, "Robust Emulation of Shared Memory
 /// Using Dynamic Quorum-Acknowledged Broadcasts" (FTCS 1997).</para>
 /// </remarks>
-public sealed class MajorityReplica : Protocol, ITrackedReplica
+public sealed class MajorityReplica : Protocol, IDurable, ITrackedReplica
 {
     private readonly MajorityOptions _options;
     private readonly int _replicaCount;

@@ -14,6 +14,7 @@ internal static class LibraryHooks
     private const string LineFinderKey = "Notebook.FindLine";
     private const string DisplayDiversionKey = "Notebook.PrintDisplays";
     private const string StatusKey = "Notebook.ShowStatus";
+    private const string FinalWarningKey = "Notebook.WarnAtCellEnd";
 
     private static int IsInstalled;
 
@@ -27,8 +28,15 @@ internal static class LibraryHooks
         AppContext.SetData(LineFinderKey, new Func<MethodBase, int?, CellLine?>(CellSymbols.Quote));
         AppContext.SetData(DisplayDiversionKey, new Func<IDisposable>(() => new DisplayDiversion()));
         AppContext.SetData(StatusKey, new Action<string?>(text => OutputSink.Current?.Status?.Show(text)));
+        AppContext.SetData(FinalWarningKey, new Func<Func<string?>, bool>(TryAddFinalWarning));
         ControlPanel.Host = Interactions.Show;
         Formatter.SubscribeToDisplayedValues(Show);
+    }
+
+    private static bool TryAddFinalWarning(Func<string?> warning)
+    {
+        OutputSink.Current?.FinalWarnings.Enqueue(warning);
+        return OutputSink.Current is not null;
     }
 
     // The formatting library's Display() is how a library shows a value in .NET Interactive, too.

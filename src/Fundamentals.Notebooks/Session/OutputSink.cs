@@ -17,6 +17,9 @@ internal sealed class OutputSink(Action<CellOutput> emit, Func<string, bool, str
     /// <summary>Gets what the cell leaves to be disposed when it ends. It is here since it must flow with the cell, too.</summary>
     public ConcurrentStack<object> Resources { get; } = [];
 
+    /// <summary>Gets the functions that each return a warning, or null, once the cell has shown its result.</summary>
+    public ConcurrentQueue<Func<string?>> FinalWarnings { get; } = [];
+
     /// <summary>Gets what interrupts the cell; null where nothing does.</summary>
     public CellInterruption? Interruption { get; init; }
 
@@ -45,7 +48,13 @@ internal sealed class OutputSink(Action<CellOutput> emit, Func<string, bool, str
     }
 
     /// <summary>Emits the output that was held back. Call it when the cell has ended.</summary>
-    public void End() => _output.End();
+    public void End()
+    {
+        foreach (var warning in FinalWarnings.Select(read => read()).OfType<string>().Distinct())
+            Emit(new StreamOutput(StreamName.Stderr, $"Warning: {warning}\n"));
+        FinalWarnings.Clear();
+        _output.End();
+    }
 
     public string ReadLine(string prompt, bool isPassword = false) => readLine is null
         ? throw new InvalidOperationException("This cell reads input, but this run is not interactive. Run it in VS Code or Jupyter, or set the value in code.")

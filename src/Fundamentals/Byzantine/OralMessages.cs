@@ -14,7 +14,7 @@ namespace Fundamentals.Byzantine;
 /// <para>With n generals it sends (n - 1) + (n - 1)(n - 2) + … messages, a sum of m + 1 terms.</para>
 /// <para>See Lamport, Shostak and Pease, "The Byzantine Generals Problem" (TOPLAS 4(3), 1982), section 3.</para>
 /// </remarks>
-public sealed class OralMessages : Protocol
+public sealed class OralMessages : Protocol, IDurable
 {
     private readonly string _commander;
     private readonly Command _order;

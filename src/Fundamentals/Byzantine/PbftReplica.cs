@@ -14,7 +14,7 @@ namespace Fundamentals.Byzantine;
 /// <para>A client accepts a result once f + 1 replicas return it, because at least one of them is honest.</para>
 /// <para>See Castro and Liskov, "Practical Byzantine Fault Tolerance" (OSDI 1999), section 4.2.</para>
 /// </remarks>
-public sealed class PbftReplica : Protocol
+public sealed class PbftReplica : Protocol, IDurable
 {
     private readonly string _primary;
     private readonly int _quorum;

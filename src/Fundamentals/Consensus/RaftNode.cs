@@ -19,7 +19,7 @@ namespace Fundamentals.Consensus;
 /// 4.1), reads (6.4) and pre-vote (9.6). Elections are in <c>RaftElection</c>, and the leader's rules in
 /// <c>RaftLeadership</c>.</para>
 /// </remarks>
-public class RaftNode : Protocol, IHasState
+public class RaftNode : Protocol, IDurable, IHasState
 {
     // Enough for a diagram, and it keeps the cost of recording state independent of the log's length.
     private const int DescribedEntries = 32;

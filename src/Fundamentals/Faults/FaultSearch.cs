@@ -225,7 +225,18 @@ public sealed class FaultSearch
         _report = faults is null ? RunPhases(calm, seeds) : RunNemesis(calm, faults, seeds);
         if (Failure is null)
             ModelChecks.RequireEveryPartRan(calm);
+        else
+            ExplainCrashes(_shown.Simulation);
         return this;
+    }
+
+    // What a crash does to memory may be a gap in the model instead of a bug in the design.
+    private void ExplainCrashes(Simulation failed)
+    {
+        var rules = failed.StartupRules.Where(rule => rule.HasBrokenAfterCrash && rule.What == failed.Violation);
+        string[] advice = [.. failed.Effects.MemoryLoss?.Advice ?? [], .. rules.Take(1).Select(rule => rule.Advice)];
+        Caveats = [.. Caveats, .. advice];
+        _report = string.Join('\n', [_report, .. advice]);
     }
 
     private string RunPhases(Simulation calm, int? seeds)

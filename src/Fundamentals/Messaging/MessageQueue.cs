@@ -11,7 +11,7 @@ namespace Fundamentals.Messaging;
 /// acknowledgment can be lost, and the network can duplicate messages.</para>
 /// <para>The queue is durable. After a crash, it redelivers the unacknowledged messages.</para>
 /// </remarks>
-public sealed class MessageQueue : Protocol, IHasState
+public sealed class MessageQueue : Protocol, IDurable, IHasState
 {
     private readonly string[] _consumers;
     private readonly QueueOptions _options;

@@ -15,7 +15,7 @@ namespace Fundamentals.Replication;
 /// for direct mail and anti-entropy and section 2 for deletes. Last write wins comes from Johnson and Thomas, "The
 /// Maintenance of Duplicate Databases" (RFC 677, 1975).</para>
 /// </remarks>
-public sealed class AvailableReplica : Protocol, ITrackedReplica
+public sealed class AvailableReplica : Protocol, IDurable, ITrackedReplica
 {
     private readonly AvailableOptions _options;
     private readonly Copies _copies = new();

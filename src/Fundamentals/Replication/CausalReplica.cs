@@ -15,7 +15,7 @@ namespace Fundamentals.Replication;
 /// Computing 9(1), 1995). Ordering concurrent writes by Lamport timestamp comes from Lloyd, Freedman, Kaminsky and
 /// Andersen, "Don't Settle for Eventual" (SOSP 2011), section 3.</para>
 /// </remarks>
-public sealed class CausalReplica : Protocol, ITrackedReplica
+public sealed class CausalReplica : Protocol, IDurable, ITrackedReplica
 {
     private readonly CausalOptions _options;
     private readonly Copies _copies = new();

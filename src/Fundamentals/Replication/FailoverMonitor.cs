@@ -11,7 +11,7 @@ namespace Fundamentals.Replication;
 /// the old primary, fail to report their log position. Other acknowledged writes may be lost. The monitor is a single
 /// point of failure, and replicating it would take consensus.
 /// </remarks>
-public class FailoverMonitor : Protocol
+public class FailoverMonitor : Protocol, IDurable
 {
     // Allows for a 1% difference in clock rates.
     private const double DriftMargin = 1.01;

@@ -18,7 +18,7 @@ namespace Fundamentals.Replication;
 /// with writes that wait until they are applied locally, are the fast-read algorithm of Attiya and Welch, "Sequential
 /// Consistency versus Linearizability" (ACM TOCS 12(2), 1994).</para>
 /// </remarks>
-public sealed class PrimaryReplica : Protocol, ITrackedReplica
+public sealed class PrimaryReplica : Protocol, IDurable, ITrackedReplica
 {
     /// <summary>
     /// Lower than any position, so that a new primary contacts its followers even if its log is empty.

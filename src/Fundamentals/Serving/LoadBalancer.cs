@@ -12,7 +12,7 @@ namespace Fundamentals.Serving;
 /// probably shared and the rest would be overloaded. Once faults end, every request after the next health check is
 /// served.
 /// </remarks>
-public sealed class LoadBalancer : Protocol
+public sealed class LoadBalancer : Protocol, IDurable
 {
     private readonly Backend[] _backends;
     private readonly BackendChoice _choose;

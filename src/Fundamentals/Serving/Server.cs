@@ -11,7 +11,7 @@ namespace Fundamentals.Serving;
 /// <see cref="HealthCheck"/> bypasses the queue, so it only shows that the process is running.
 /// </remarks>
 /// <param name="work">The initial <see cref="ServiceTime"/>.</param>
-public sealed class Server(Latency work) : Protocol(Peers.None), IHasState
+public sealed class Server(Latency work) : Protocol(Peers.None), IDurable, IHasState
 {
     private readonly LinkedList<Message> _waiting = [];
     private bool _isBusy;

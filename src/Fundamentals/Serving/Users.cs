@@ -8,7 +8,7 @@ namespace Fundamentals.Serving;
 /// </summary>
 /// <param name="server">The name of the node that receives the requests.</param>
 /// <param name="perSecond">The mean arrival rate, in users per second. Must be positive.</param>
-public sealed class Users(string server, double perSecond) : Protocol(Peers.None)
+public sealed class Users(string server, double perSecond) : Protocol(Peers.None), IDurable
 {
     private readonly Latency _interarrivalTime = Latency.Exponential(TimeSpan.FromSeconds(1 / (perSecond > 0
         ? perSecond

@@ -8,8 +8,18 @@ internal sealed class Invariants(Simulation simulation)
     private IReadOnlyList<string> _ignored = [];
     private Violation? _harm;
 
-    public Violation? Violation => _harm ?? (simulation.Guard.Loop.IsRunning ? null
-        : UnmetGoal is { } unmet ? Now($"“{unmet}” is still false at the end") : null);
+    /// <summary>Gets the first broken rule for a verdict or a picture, after which it needs no warning.</summary>
+    public Violation? Violation
+    {
+        get
+        {
+            var violation = _harm;
+            if (violation is null && !simulation.Guard.Loop.IsRunning && UnmetGoal is { } goal)
+                violation = Now(DescribeUnmet(goal));
+            simulation.Unread.OnRead(violation?.What);
+            return violation;
+        }
+    }
 
     /// <summary>Gets the first goal that is false now, or null.</summary>
     public string? UnmetGoal => _goals.Find(static goal => !goal.IsTrue()).What;
@@ -38,6 +48,9 @@ internal sealed class Invariants(Simulation simulation)
         (_, []) => $"In the end, {string.Join(", and ", _goals.Select(goal => goal.What))}.",
         _ => _harms.Count + _goals.Count == 1 ? "Invariant holds." : "Invariants hold.",
     };
+
+    /// <summary>Describes the first broken rule, without counting as a look at the <see cref="Violation"/>.</summary>
+    public string? PeekAtViolation() => _harm?.What ?? (GoalNotMetYet is { } goal ? DescribeUnmet(goal) : null);
 
     /// <summary>Leaves out the rules with these names, including those that are stated later.</summary>
     public void Ignore(IReadOnlyList<string> rules)
@@ -125,6 +138,8 @@ internal sealed class Invariants(Simulation simulation)
             return false;
         }
     }
+
+    private static string DescribeUnmet(string goal) => $"“{goal}” is still false at the end";
 
     private Violation Now(string what) =>
         new(what, simulation.Now, simulation.Guard.Loop.IsRunning ? simulation.Trace.Current : null);

@@ -10,6 +10,7 @@ internal sealed class Node : INode, IReceiver
 
     private readonly Simulation _simulation;
     private readonly Func<IStateMachine>? _factory;
+    private IStateMachine? _nextMachine;
     private NodeClock? _clock;
     private readonly Queue<Arrival> _inbox = [];
     private ScheduledAction? _startEvent;
@@ -169,11 +170,21 @@ internal sealed class Node : INode, IReceiver
         _inbox.Clear();
     }
 
+    /// <summary>Creates the state machine for a restart without memory, or returns false if it can't.</summary>
+    public bool TryPrepareNewMachine()
+    {
+        _nextMachine ??= _factory?.Invoke();
+        if (ReferenceEquals(_nextMachine, Machine))
+            _nextMachine = null;
+        return _nextMachine is not null;
+    }
+
     /// <summary>Schedules a restart as a separate event.</summary>
     public void Restart(bool loseMemory)
     {
         if (loseMemory)
-            Machine = _factory!();
+            Machine = _nextMachine ?? _factory!();
+        _nextMachine = null;
         ScheduleStart();
     }
 

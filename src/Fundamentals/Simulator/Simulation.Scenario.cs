@@ -30,8 +30,18 @@ public sealed partial class Simulation
     /// true although it must be <see cref="Eventually"/>, or else an assertion that failed in a service. It's null if
     /// all is well.
     /// </summary>
-    public string? Violation =>
-        Trace.Invariants?.Violation?.What ?? (HasErrors ? FailedAssertions.FirstIn(Nodes) : null);
+    /// <remarks>Unless you read this or draw the run, it's also one of the <see cref="Warnings"/>.</remarks>
+    public string? Violation
+    {
+        get
+        {
+            var violation = Trace.Invariants?.Violation?.What ?? FailedAssertion;
+            Unread.OnRead(violation);
+            return violation;
+        }
+    }
+
+    internal UnreadViolation Unread { get; } = new();
 
     /// <summary>Gets or sets whether any service has thrown, which spares most looks for a failed assertion.</summary>
     internal bool HasErrors { get; set; }
@@ -40,6 +50,8 @@ public sealed partial class Simulation
 
     /// <summary>Gets or sets what looks at the goals during the run. Otherwise, only the verdict reads them.</summary>
     internal IGoalObserver? GoalObserver { get; set; }
+
+    private string? FailedAssertion => HasErrors ? FailedAssertions.FirstIn(Nodes) : null;
 
     /// <summary>
     /// Adds a client that stands for a person. A timeout or an error that its script doesn't catch becomes its
@@ -163,7 +175,7 @@ public sealed partial class Simulation
 
     /// <summary>
     /// States an invariant as what must never happen. The run goes on if it does, and <see cref="Violation"/> and the
-    /// diagrams report it.
+    /// diagrams report it, or else a warning.
     /// </summary>
     /// <param name="what">The harm, such as "the seat is sold twice".</param>
     /// <param name="happens">
@@ -174,7 +186,10 @@ public sealed partial class Simulation
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(what);
         ArgumentNullException.ThrowIfNull(happens);
-        Rules.AddHarm(what, AsRule(happens, outlivesCrash: false));
+        if (CurrentService is { IsStartingUp: true } owner)
+            happens = AddStartupRule(owner, what, happens).Happens;
+        Rules.AddHarm(what, AsRule(happens));
+        NoteViolation();
     }
 
     /// <summary>States what must be true when the run has ended. You can call it before or after the run.</summary>
@@ -184,9 +199,10 @@ public sealed partial class Simulation
     {
         ArgumentException.ThrowIfNullOrWhiteSpace(what);
         ArgumentNullException.ThrowIfNull(isTrue);
-        Rules.AddGoal(what, AsRule(isTrue, outlivesCrash: true));
+        Rules.AddGoal(what, AsRule(isTrue));
         if (StoppedOnTime)
             Recovery?.WaitForGoals();
+        NoteViolation();
     }
 
     /// <summary>Says whether a node has started and hasn't crashed since. A paused or isolated node is up.</summary>
@@ -194,4 +210,14 @@ public sealed partial class Simulation
     /// <exception cref="ArgumentException">There is no such node.</exception>
     public bool IsUp(string node) => (Network.Find(node).Node
         ?? throw new ArgumentException($"Name a node. {node} is a client, and never crashes.", nameof(node))).IsRunning;
+
+    private void NoteViolation()
+    {
+        var hasRules = Trace.Invariants is not null || HasErrors;
+        var hasStopped = EventCount > 0 && !Guard.Loop.IsRunning;
+
+        // Searches, checks and rounds of controls give their own verdicts.
+        if (hasRules && hasStopped && Limit is null && !NotebookHost.IsInControl)
+            Unread.Update(Trace.Invariants?.PeekAtViolation() ?? FailedAssertion);
+    }
 }

@@ -12,6 +12,12 @@ public sealed partial class Simulation
     /// <summary>Gets whether this is one of a search's many runs, which records states only on request.</summary>
     internal bool IsUnwatched { get; init; }
 
+    /// <summary>Gets the reasons why a search shouldn't trust this run's pass, each with how to settle it.</summary>
+    internal List<string> Doubts { get; } = [];
+
+    /// <summary>Gets the rules of <see cref="Never"/> from every run of every service's startup.</summary>
+    internal List<StartupRule> StartupRules { get; } = [];
+
     /// <summary>
     /// Records in <see cref="Trace.States"/> what each node that implements <see cref="IHasState"/> holds, for
     /// diagrams to show. The run itself doesn't change. A service's <see cref="Service.Show"/> turns this on too.
@@ -71,34 +77,32 @@ public sealed partial class Simulation
             node.RecordState();
     }
 
-    /// <summary>Keeps a rule from judging memory that doesn't exist yet, or no longer does.</summary>
-    /// <param name="condition">The rule's condition.</param>
-    /// <param name="outlivesCrash">
-    /// Whether a rule from a service's startup still applies once a crash has wiped its variables. A goal does, because
-    /// the work that it describes is then lost.
-    /// </param>
-    private Func<bool> AsRule(Func<bool> condition, bool outlivesCrash)
+    /// <summary>Keeps a rule from judging a service that hasn't started yet.</summary>
+    private Func<bool> AsRule(Func<bool> condition) => () =>
     {
-        var owner = CurrentService is { IsStartingUp: true } ? CurrentService : null;
-        return () =>
+        _unstarted = null;
+        _wiped = null;
+        try
         {
-            if (owner is { HasLostMemory: true } && !outlivesCrash)
-                return false;
-            _unstarted = null;
-            _wiped = null;
-            try
-            {
-                return condition() && _unstarted is null;
-            }
-            catch (Exception error) when (_unstarted is not null && error is not ThreadInterruptedException)
-            {
-                return false;
-            }
-            catch (Exception error) when (_wiped is not null && error is NullReferenceException or ArgumentNullException)
-            {
-                throw MistakeInRule($"Allow for null, as with ?. or sim.IsUp. A crash has wiped {_wiped.Node.Name}.");
-            }
-        };
+            return condition() && _unstarted is null;
+        }
+        catch (Exception error) when (_unstarted is not null && error is not ThreadInterruptedException)
+        {
+            return false;
+        }
+        catch (Exception error) when (_wiped is not null && error is NullReferenceException or ArgumentNullException)
+        {
+            throw MistakeInRule($"Allow for null, as with ?. or sim.IsUp. A crash has wiped {_wiped.Node.Name}.");
+        }
+    };
+
+    private StartupRule AddStartupRule(Service owner, string what, Func<bool> happens)
+    {
+        var rule = new StartupRule(owner, what.TrimEnd('.'), happens);
+        if (IsUnwatched && StartupRules.Exists(rule.HasForgotten))
+            Doubts.Add(rule.Doubt);
+        StartupRules.Add(rule);
+        return rule;
     }
 
     internal Node? FindNode(string name)

@@ -69,10 +69,11 @@ public sealed partial class Simulation : TimeProvider
     public IReadOnlyList<Client> Clients => _clients;
 
     /// <summary>
-    /// Gets the reasons found so far to distrust the results, such as SQL that reads the clock or an exception that nothing
-    /// awaited. Notebooks print them; a test can assert that there are none.
+    /// Gets the reasons found so far to distrust the results, such as an exception that nothing awaited or a
+    /// <see cref="Violation"/> that nothing has read. Notebooks print them; a test can assert that there are none.
     /// </summary>
-    public IReadOnlyList<string> Warnings => Guard.Warnings.Messages;
+    public IReadOnlyList<string> Warnings =>
+        Unread.Warning is { } brokenRule ? [.. Guard.Warnings.Messages, brokenRule] : Guard.Warnings.Messages;
 
     /// <inheritdoc/>
     public override long TimestampFrequency => TimeSpan.TicksPerSecond;
@@ -120,7 +121,7 @@ public sealed partial class Simulation : TimeProvider
         return stream;
     }
 
-    /// <summary>Adds a node, which keeps its state across restarts. It starts once the simulation runs.</summary>
+    /// <summary>Adds a node that no crash can wipe, which suits an <see cref="IDurable"/> state machine.</summary>
     /// <param name="name">The node's name. Must be unique among nodes and clients.</param>
     /// <param name="machine">The state machine to run on the node.</param>
     public void AddNode(string name, IStateMachine machine)
@@ -215,6 +216,7 @@ public sealed partial class Simulation : TimeProvider
     {
         RunLoop(() => Guard.HasUnfinishedClients, long.MaxValue);
         Guard.RequireNobodyWaits();
+        NoteViolation();
     }
 
     /// <summary>
@@ -226,6 +228,7 @@ public sealed partial class Simulation : TimeProvider
     {
         RunLoop(static () => true, long.MaxValue);
         Guard.RequireNobodyWaits();
+        NoteViolation();
     }
 
     /// <summary>Runs all events up to a virtual time, then advances the clock to that time.</summary>
@@ -242,6 +245,7 @@ public sealed partial class Simulation : TimeProvider
         RequireEnd(time, nameof(time));
         AdvanceTo(time);
         Recovery?.Run();
+        NoteViolation();
     }
 
     /// <summary>Runs for a span of virtual time, then advances the clock to the end of that span.</summary>
@@ -270,6 +274,7 @@ public sealed partial class Simulation : TimeProvider
         }
 
         Guard.RequireNobodyLeft();
+        NoteViolation();
     }
 
     /// <summary>Runs the next event.</summary>
@@ -281,6 +286,7 @@ public sealed partial class Simulation : TimeProvider
         RunLoop(() => EventCount == before, long.MaxValue);
         if (EventCount == before)
             Guard.RequireNobodyLeft();
+        NoteViolation();
         return EventCount > before;
     }
 

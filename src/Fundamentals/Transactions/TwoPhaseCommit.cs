@@ -23,7 +23,7 @@ public enum ParticipantState
 /// <remarks>Fields survive a crash, so each assignment stands for a write to the coordinator's log.</remarks>
 /// <param name="participants">The names of the participants; at least one, each listed once.</param>
 /// <exception cref="ArgumentException">There is no participant, or one is listed twice.</exception>
-public sealed class TwoPhaseCoordinator(params IReadOnlyList<string> participants) : Protocol(Peers.None)
+public sealed class TwoPhaseCoordinator(params IReadOnlyList<string> participants) : Protocol(Peers.None), IDurable
 {
     private readonly string[] _participants = Validate(participants);
     private bool _hasStarted;
@@ -111,7 +111,8 @@ public sealed class TwoPhaseCoordinator(params IReadOnlyList<string> participant
 /// <param name="abortsWhenInDoubt">
 /// Whether it aborts if no decision arrives within 200 ms of voting yes. This breaks atomicity.
 /// </param>
-public sealed class TwoPhaseParticipant(bool votesYes = true, bool abortsWhenInDoubt = false) : Protocol(Peers.None)
+public sealed class TwoPhaseParticipant(bool votesYes = true, bool abortsWhenInDoubt = false)
+    : Protocol(Peers.None), IDurable
 {
     private bool _hasStarted;
     private IDisposable? _timeout;

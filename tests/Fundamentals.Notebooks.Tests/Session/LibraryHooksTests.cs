@@ -29,6 +29,25 @@ public sealed class LibraryHooksTests : IDisposable
     }
 
     [Fact]
+    public async Task WarnAtCellEnd_AsksAfterTheCell_AndShowsEachWarningOnce()
+    {
+        const string Cell = """
+            var warn = (Func<Func<string>, bool>)AppContext.GetData("Notebook.WarnAtCellEnd");
+            var isRead = false;
+            warn(() => isRead ? null : "read");
+            warn(() => "unread");
+            warn(() => "unread");
+            isRead = true;
+            """;
+        var outputs = new List<CellOutput>();
+
+        await _session.Session.RunAsync(Cell, 1, outputs.Add)
+            .WaitAsync(Patience.Limit, TestContext.Current.CancellationToken);
+
+        Assert.Equal(new StreamOutput(StreamName.Stderr, "Warning: unread\n"), Assert.Single(outputs));
+    }
+
+    [Fact]
     public async Task Display_OfTheFormattingLibrary_ShowsTheValueUnderTheCell()
     {
         var outputs = new List<CellOutput>();

@@ -53,6 +53,7 @@ public sealed class PermanentFaultTests
         FinishJob(sim, "Heal");
 
         Assert.Equal([permanent], sim.Faults.Active);
+        Assert.Contains("the job is done", sim.Violation);
     }
 
     private static void FinishJob(Simulation sim, string ending)

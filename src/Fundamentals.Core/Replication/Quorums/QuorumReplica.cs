@@ -13,7 +13,7 @@ namespace Fundamentals.Replication;
 /// <para>Limits: R + W &gt; N alone doesn't make the store linearizable, and a failed write may still take effect. If
 /// nodes lose their data, only convergence holds, because an acknowledged write may be left on fewer than W.</para>
 /// </remarks>
-public sealed class QuorumReplica : Protocol, ITrackedReplica
+public sealed class QuorumReplica : Protocol, IDurable, ITrackedReplica
 {
     // One part per mechanism, with its section in the paper. The R and W logic is in the two coordinators.
     private readonly PreferenceList _preferenceList; // 4.3

@@ -8,7 +8,7 @@ namespace Fundamentals.Exercises;
 /// </summary>
 /// <remarks>A request takes effect when it arrives, so the link's latency decides how long a query takes.</remarks>
 /// <param name="replica">The name of another <see cref="PriceDatabase"/> that receives every write.</param>
-public sealed class PriceDatabase(string? replica = null) : IStateMachine, IHasState
+public sealed class PriceDatabase(string? replica = null) : IDurable, IHasState
 {
     /// <summary>Gets the current row, which starts at 20 EUR and version 1.</summary>
     public PriceRow Row { get; private set; } = new(20, 1);

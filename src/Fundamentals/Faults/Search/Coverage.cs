@@ -21,8 +21,8 @@ internal sealed class Coverage(bool keepsEndings)
     /// <summary>Gets how many runs had each exception, under a key such as "api throws FormatException".</summary>
     public Dictionary<string, int> Exceptions { get; } = [];
 
-    /// <summary>Gets a doubt for each source of real timers.</summary>
-    public SortedSet<string> RealTimers { get; } = new(StringComparer.Ordinal);
+    /// <summary>Gets the doubts that single runs have raised.</summary>
+    public SortedSet<string> Doubts { get; } = new(StringComparer.Ordinal);
 
     public Endings Endings { get; } = new();
 
@@ -36,7 +36,7 @@ internal sealed class Coverage(bool keepsEndings)
     /// <summary>Says whether a service has ever done more than respond at once.</summary>
     public bool HasWaited(string service) => _waiters.Contains(service);
 
-    /// <summary>Says whether a node has restarted after a crash that was told to lose its memory.</summary>
+    /// <summary>Says whether a node has restarted without its memory.</summary>
     public bool HasWiped(string node) => _wiped.Contains(node);
 
     public bool HasServed(string client) => _servedClients.Contains(client);
@@ -55,7 +55,10 @@ internal sealed class Coverage(bool keepsEndings)
 
         foreach (var node in sim.Nodes)
             AddNode(node, sim.Trace);
-        RealTimers.UnionWith(sim.Guard.RealTimers);
+        Doubts.UnionWith(sim.Guard.RealTimers);
+        Doubts.UnionWith(sim.Doubts);
+        if (sim.Effects.MemoryLoss is { } loss)
+            _wiped.UnionWith(loss.Wiped.Select(node => node.Name));
         AddClients(sim.Clients);
         if (keepsEndings)
             Endings.Add(sim);

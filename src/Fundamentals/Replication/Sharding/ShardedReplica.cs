@@ -18,7 +18,7 @@ namespace Fundamentals.Replication;
 /// 2005), section 3. For single ownership and routing to the owner, see Adya et al., "Centrifuge: Integrated Lease
 /// Management and Partitioning for Cloud Services" (NSDI 2010), which uses leases instead of a token.</para>
 /// </remarks>
-public sealed class ShardedReplica : Protocol, ITrackedReplica
+public sealed class ShardedReplica : Protocol, IDurable, ITrackedReplica
 {
     private readonly ShardedOptions _options;
     private readonly Dictionary<string, ShardView> _views = new(StringComparer.Ordinal);

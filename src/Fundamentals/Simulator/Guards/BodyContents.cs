@@ -27,6 +27,10 @@ internal static class BodyContents
         return contents;
     }
 
+    /// <summary>Lists the data in a state machine's fields, including that of any state machine there.</summary>
+    public static List<object?> OfFields(IStateMachine machine) =>
+        Of(StoredValuesOf(machine, new HashSet<object>(ReferenceEqualityComparer.Instance)).ToList());
+
     /// <summary>Says whether an instance of exactly this type could hold other data later.</summary>
     public static bool CanChange(Type type) => CanChange(type, depth: 0);
 
@@ -41,6 +45,19 @@ internal static class BodyContents
             return false;
         return IsCollection(type) || type == typeof(StringBuilder)
             || depth > 8 || (!IsOpaque(type) && HasMutableFields(type, depth));
+    }
+
+    private static IEnumerable<object?> StoredValuesOf(IStateMachine machine, HashSet<object> seen)
+    {
+        if (!seen.Add(machine))
+            return [];
+
+        // The base class's other fields are calls and timers, which a crash cancels anyway.
+        return FieldsOf(machine.GetType())
+            .Where(field => field.DeclaringType != typeof(Protocol) && field.FieldType != typeof(INode))
+            .Select(field => field.GetValue(machine))
+            .SelectMany(value => value is IStateMachine inner ? StoredValuesOf(inner, seen) : [value])
+            .Append((machine as Protocol)?.SeenMessageCount);
     }
 
     private static object? Leaf(object? value) => value switch

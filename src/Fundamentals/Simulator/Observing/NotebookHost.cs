@@ -37,6 +37,10 @@ internal static class NotebookHost
     public static void ShowStatus(string? text) =>
         (AppContext.GetData("Notebook.ShowStatus") as Action<string?>)?.Invoke(text);
 
+    /// <summary>Has the running cell ask for a warning when it ends. Returns false if no cell is running.</summary>
+    public static bool TryWarnAtCellEnd(Func<string?> warning) =>
+        AppContext.GetData("Notebook.WarnAtCellEnd") is Func<Func<string?>, bool> tryAdd && tryAdd(warning);
+
     private static SourceLine Convert(CellLine line) => new(line.Cell, line.Function, line.Line, line.Code, line.Scope);
 }
 

@@ -20,6 +20,17 @@ public sealed class StagedFailureTests
     }
 
     [Fact]
+    public void Of_ABrokenRun_SettlesItsWarning()
+    {
+        var sim = LoseTheReceipt();
+        Assert.Single(sim.Warnings);
+
+        _ = Lifelines.Of(sim.Trace, "The run").AltText;
+
+        Assert.Empty(sim.Warnings);
+    }
+
+    [Fact]
     public void Of_ABrokenRunWithOptions_FollowsThemAndExplainsTheHarm()
     {
         var diagram = Lifelines.Of(LoseTheReceipt(), new() { Order = ["bank", "Ann"], Verdict = "Refund her." });

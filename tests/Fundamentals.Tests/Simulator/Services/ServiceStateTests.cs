@@ -64,23 +64,6 @@ public sealed class ServiceStateTests
     }
 
     [Fact]
-    public void RulesInAStartup_AfterACrash_DropTheHarmButKeepTheGoal()
-    {
-        _sim.AddService("api", app =>
-        {
-            var isSaved = false;
-            app.Every(2.Seconds, () => isSaved = true);
-            _sim.Never("saving is overdue", () => !isSaved && _sim.Now > 4.Seconds);
-            _sim.Eventually("its work is saved", () => isSaved);
-        });
-        _sim.At(1.Seconds, () => _sim.Faults.Restart("api"));
-
-        _sim.RunFor(10.Seconds);
-
-        Assert.Contains("its work is saved", _sim.Violation);
-    }
-
-    [Fact]
     public void Show_ThatThrows_WarnsAndLetsTheRunGoOn()
     {
         _sim.AddService("api", app => app.Show(() => throw new FormatException()));

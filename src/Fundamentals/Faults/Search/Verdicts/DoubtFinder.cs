@@ -12,7 +12,7 @@ internal sealed class DoubtFinder(SearchRuns runs, Simulation calm, bool returns
     }
 
     public IEnumerable<string> OfAnySearch() =>
-        [.. Coverage.RealTimers, .. AboutRules(), .. AboutClients(), .. AboutServices()];
+        [.. Coverage.Doubts, .. AboutRules(), .. AboutClients(), .. AboutServices()];
 
     // Only a wrong clock earns a run more than another whole length to meet its goals.
     private string? FindStall()
