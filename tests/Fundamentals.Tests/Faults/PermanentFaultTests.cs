@@ -39,6 +39,7 @@ public sealed class PermanentFaultTests
         FinishJob(sim, name);
 
         Assert.Empty(sim.Faults.Active);
+        _ = sim.Violation; // Whether the job gets done doesn't matter here.
     }
 
     [Fact]
