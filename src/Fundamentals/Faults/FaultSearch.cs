@@ -247,7 +247,7 @@ public sealed class FaultSearch
         if (_runs.Failed is not { } failed)
         {
             Doubts = [.. new DoubtFinder(_runs, calm, _returnsFailure).OfAimed(search)];
-            var report = new PassReport(_runs, calm, Doubts);
+            var report = new PassReport(_runs, calm, Doubts) { LimitOnDelays = search.FarFuture.Limit };
             var outages = new OutageReport(search, new Overtime(_runs, calm));
             Caveats = [.. outages.WeakSpotLines, .. report.Caveats()];
             return report.OfAimed(search, outages);

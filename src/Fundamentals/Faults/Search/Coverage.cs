@@ -41,8 +41,9 @@ internal sealed class Coverage(bool keepsEndings)
 
     public bool HasServed(string client) => _servedClients.Contains(client);
 
-    /// <summary>Says whether a service has ever had a job, or sent or received a message.</summary>
-    public bool HasTakenPart(string service) => _participants.Contains(service);
+    /// <summary>Lists the services that have never had a job, or sent or received a message.</summary>
+    public List<string> IdleServicesOf(Simulation sim) =>
+        [.. sim.Nodes.Where(node => node.Service is not null).Select(node => node.Name).Except(_participants)];
 
     public void Add(Trial trial, bool isVeryLate)
     {
@@ -93,7 +94,7 @@ internal sealed class Coverage(bool keepsEndings)
             _clockReaders.Add(node.Name);
         if (node.Service is not { } service)
             return;
-        if (!HasTakenPart(node.Name) && (service.Jobs.Count > 0 || HasMessages(node.Name, trace)))
+        if (!_participants.Contains(node.Name) && (service.Jobs.Count > 0 || HasMessages(node.Name, trace)))
             _participants.Add(node.Name);
         if (!service.IsPassive)
             _waiters.Add(node.Name);

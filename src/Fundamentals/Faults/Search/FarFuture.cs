@@ -12,7 +12,14 @@ internal sealed class FarFuture(AimedSearch search)
     private const int ExtraEvents = 4_000;
     private const int UsualRunsPerLongRun = 4;
 
+    // How closely the search approaches the time at which the model fails by itself.
+    private const double Precision = 0.01;
+
     private TimeSpan? _calmReach;
+    private TimeSpan? _soundUntil;
+
+    /// <summary>Gets a sentence on why no message could be later, if the model itself is the reason.</summary>
+    public string? Limit { get; private set; }
 
     private TimeSpan CalmReach => _calmReach ??= FindCalmReach();
 
@@ -45,7 +52,7 @@ internal sealed class FarFuture(AimedSearch search)
             RunLength = schedule.RunLength,
             IgnoredRules = schedule.IgnoredRules,
         };
-        return search.Runs.Try(seed: 1, stretched, isVeryLate: true);
+        return search.Runs.Try(seed: 1, stretched, isVeryLate: true, judgedUntil: _soundUntil);
     }
 
     private static ScheduledFault AsLoss(ScheduledFault delay)
@@ -64,11 +71,35 @@ internal sealed class FarFuture(AimedSearch search)
         if (search.Baseline.EventCount > ExtraEvents)
             return TimeSpan.Zero;
 
-        // If the model fails in that much time even without a fault, a late message wouldn't be to blame.
         var reach = ReachWith([]);
-        var calm = search.Runs.RunBeyondEnd(seed: 1, search.ScheduleOf(), sim => sim.Effects.PostponeCalm(reach));
-        return calm is { Failure: null } ? reach : TimeSpan.Zero;
+        var calm = WaitWithoutFaults(reach);
+        return calm.Failure is null ? reach : ReachBefore(calm, reach);
     }
+
+    // Once the model fails even without a fault, a late message isn't to blame, so it has to arrive before that.
+    private TimeSpan ReachBefore(Trial failed, TimeSpan tooLong)
+    {
+        var reach = TimeSpan.Zero;
+        _soundUntil = search.Baseline.Now;
+        while (tooLong - reach > TimeScale.Max(search.Scale.Outage, reach * Precision))
+        {
+            var middle = (reach + tooLong) / 2;
+            var calm = WaitWithoutFaults(middle);
+            if (calm.Failure is null)
+                (reach, _soundUntil) = (middle, calm.Simulation.Now);
+            else
+                (tooLong, failed) = (middle, calm);
+        }
+
+        Limit = $"No message could be later, because by {FaultWords.Duration(failed.JudgedAt)} the scenario fails "
+            + $"without any fault. {failed.Failure}";
+
+        // A message may be sent at the run's end, and the goals may take another whole length after it arrives.
+        return reach - search.Baseline.Now - search.Scale.CalmLength;
+    }
+
+    private Trial WaitWithoutFaults(TimeSpan length) =>
+        search.Runs.RunBeyondDesign(search.ScheduleOf(), sim => sim.Effects.PostponeCalm(length));
 
     private TimeSpan ReachWith(ScheduledFault[] faults)
     {

@@ -41,6 +41,30 @@ public sealed class LongWaitTests
         Assert.Contains("up to 20 days late", $"{search}");
     }
 
+    [Theory]
+    [InlineData("harm", false)]
+    [InlineData("harm", true)]
+    [InlineData("goal", false)]
+    [InlineData("exception", false)]
+    public void Run_AModelThatFailsWithAge_StillGetsVeryLateMessagesUntilThen(string failure, bool polls)
+    {
+        var search = Searches.RunWithOnly(sim => ReserveAndAge(sim, 10.Minutes, failure, polls), FaultKind.Delay);
+
+        Assert.Contains("a canceled order is reserved", search.Failure);
+    }
+
+    [Theory]
+    [InlineData("harm")]
+    [InlineData("goal")]
+    [InlineData("exception")]
+    public void Run_AModelThatFailsWithAge_PassesAndSaysWhyNoMessageWasLater(string failure)
+    {
+        var search = Searches.Run(sim => ReserveAndAge(sim, 1.Hours, failure, polls: false), FaultKind.Duplicate);
+
+        Assert.Null(search.Failure);
+        Assert.Matches(@"up to 1[12]\d\d s late\. No message could be later, because by 12\d\d.*rates", $"{search}");
+    }
+
     [Fact]
     public void Run_AnIdempotencyKeyThatExpires_GetsAVeryLateDuplicate()
     {
@@ -161,6 +185,18 @@ public sealed class LongWaitTests
         });
         sim.AddUser("Ann", ann => ann.Call("api", "buy", timeout));
         sim.RunFor(5.Seconds);
+    }
+
+    private static void ReserveAndAge(Simulation sim, TimeSpan tombstoneLife, string failure, bool polls)
+    {
+        var maxAge = 20.Minutes;
+        if (failure == "harm")
+            sim.Never("the rates are old", () => sim.Now > maxAge);
+        else if (failure == "goal")
+            sim.Eventually("the rates are fresh", () => sim.Now <= maxAge);
+        else
+            sim.At(maxAge, () => throw new InvalidOperationException("The rates are old."));
+        Reserve(sim, tombstoneLife, polls);
     }
 
     private static void Reserve(Simulation sim, TimeSpan tombstoneLife, bool polls)

@@ -114,8 +114,30 @@ public sealed class ModelCheckTests
     }
 
     [Fact]
-    public void Run_AServiceThatNobodyCalls_IsMentioned() => Assert.Contains(
-        "Doubt: spare never gets a message", $"{SearchShop(Sell, sim => sim.AddService("spare", Sell))}");
+    public void Run_AServiceThatNobodyCalls_IsOnlyMentioned()
+    {
+        var search = SearchShop(Sell, sim =>
+        {
+            sim.AddService("spare", Sell);
+            sim.Never("harm is done", () => false);
+        });
+
+        search.AssertPassed();
+        Assert.Contains("spare never gets a message", $"{search}");
+    }
+
+    [Fact]
+    public void Run_NoServiceThatAnybodyCalls_IsADoubt()
+    {
+        var search = Searches.Run(sim =>
+        {
+            sim.AddService("api", Sell);
+            sim.Never("harm is done", () => false);
+            sim.RunFor(5.Seconds);
+        });
+
+        Assert.Contains("No service gets a message", Assert.Single(search.Doubts));
+    }
 
     [Fact]
     public void Run_AHandlerThatFailsEveryone_IsNamed() =>

@@ -7,7 +7,7 @@ internal sealed class DoubtFinder(SearchRuns runs, Simulation calm, bool returns
 
     public IEnumerable<string> OfAimed(AimedSearch search)
     {
-        string?[] aboutTime = [FindStall(), new Overtime(runs, calm).FindDoubt(search)];
+        string?[] aboutTime = [FindStall(), new Overtime(runs, calm).FindDoubt(search) ?? runs.Hangs?.Doubt];
         return [.. search.Starts.Doubts, .. aboutTime.OfType<string>(), .. OfAnySearch()];
     }
 
@@ -59,8 +59,9 @@ internal sealed class DoubtFinder(SearchRuns runs, Simulation calm, bool returns
 
     private IEnumerable<string> AboutServices()
     {
-        foreach (var node in calm.Nodes.Where(node => node.Service is not null && !Coverage.HasTakenPart(node.Name)))
-            yield return $"{node.Name} never gets a message or runs a job. Send it a request, or remove it.";
+        // A repair may leave a service without work, but a scenario in which no node has any tests nothing.
+        if (Coverage.IdleServicesOf(calm).Count == calm.Nodes.Count)
+            yield return "No service gets a message or runs a job. Add a user who sends a request.";
         foreach (var (what, runCount) in Coverage.Exceptions)
         {
             yield return Invariant($"{what} in {runCount:N0} of the runs. ")

@@ -13,6 +13,7 @@ internal static class FailureReport
             $"It takes {Summarize(shrunk)}",
             .. ListFaults(shrunk),
             .. shrunk.Schedule.Faults.Select(scheduled => AdviceFor(scheduled, shrunk)).OfType<string>().Distinct(),
+            .. DescribeWait(shrunk),
             .. shrunk.Simulation.UncaughtErrors!.Clients.Select(client =>
                 $"{client} didn't catch an error, which ended its script. Catch it, or add {client} with AddUser."),
         ];
@@ -65,6 +66,14 @@ internal static class FailureReport
         from scheduled in shrunk.Schedule.Faults
         let permanence = shrunk.Simulation.Assumptions.MustSurvive(scheduled) ? ", for good" : ""
         select $"  {FaultWords.Of(scheduled)}{permanence}.";
+
+    private static IEnumerable<string> DescribeWait(Trial shrunk)
+    {
+        if (shrunk.Hang?.WatchedUntil is not { } end)
+            yield break;
+        yield return $"The limit on events ended the wait at {FaultWords.Duration(end)}, and the search found no timer "
+            + "or expiry that would help.";
+    }
 
     private static string? AdviceFor(ScheduledFault scheduled, Trial shrunk) => scheduled.Fault.Kind switch
     {

@@ -3,6 +3,9 @@ namespace Fundamentals.Faults;
 /// <summary>The sentences that say what a passing search covered, and so what its pass means.</summary>
 internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList<string> doubts)
 {
+    /// <summary>Gets a sentence on why no message could be later, or null.</summary>
+    public string? LimitOnDelays { get; init; }
+
     private Coverage Coverage => runs.Coverage;
 
     public string OfAimed(AimedSearch search, OutageReport outages)
@@ -21,9 +24,8 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
         var extent = Invariant($"with seeds 1 to {runs.LastSeed:N0}.");
         if (options.HealAtEnd && options.MaxFaultDuration >= options.Duration)
             extent += $" HealAtEnd cut every fault short at {Code.Words(options.Start + options.Duration)}.";
-        string[] unreached = runs.Handlers.DescribeUnreached() is { } handlers ? [handlers] : [];
         var endings = Coverage.Endings.Describe();
-        return string.Join('\n', [Lead(extent), .. endings, .. unreached, .. Limits(), DescribeKinds(exercised)]);
+        return string.Join('\n', [Lead(extent), .. endings, .. Unused(), .. Limits(), DescribeKinds(exercised)]);
     }
 
     public static string DescribeKinds(IReadOnlyDictionary<FaultKind, int> exercised)
@@ -54,10 +56,20 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
         return parts.Count == 0 ? [] : [$"It tried {string.Join(", and ", parts)}."];
     }
 
-    private IEnumerable<string> Gaps()
+    private IEnumerable<string> Unused()
     {
+        foreach (var service in Coverage.IdleServicesOf(calm))
+            yield return $"{service} never gets a message or runs a job.";
         if (runs.Handlers.DescribeUnreached() is { } handlers)
             yield return handlers;
+    }
+
+    private IEnumerable<string> Gaps()
+    {
+        foreach (var unused in Unused())
+            yield return unused;
+        if (runs.Hangs is { UnwatchedRuns: > 0 and var count })
+            yield return Invariant($"Waits were so long that {count:N0} of the runs weren't checked for a hang.");
         var leftOut = Enum.GetValues<FaultKind>().Where(kind => !runs.Allows(kind)).ToList();
         if (leftOut.Count > 0)
             yield return $"Never exercised: {string.Join(", ", leftOut)}.";
@@ -71,7 +83,8 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
         var beyondThat = Coverage.LatestMessage == TimeSpan.Zero
             ? "so a longer timeout or lease is untested."
             : $"and some messages were up to {FaultWords.Duration(Coverage.LatestMessage)} late.";
-        return $"Temporary faults lasted up to {longest}, {beyondThat}{clocks}";
+        var reason = LimitOnDelays is null ? "" : $" {LimitOnDelays}";
+        return $"Temporary faults lasted up to {longest}, {beyondThat}{reason}{clocks}";
     }
 
     private IEnumerable<string> Limits()
