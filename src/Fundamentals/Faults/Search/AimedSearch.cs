@@ -14,7 +14,12 @@ internal sealed class AimedSearch
     private const int RunsWithLosses = 200;
     private const int RunsWithOtherFaults = 800;
 
+    // Several phases build on the run with one loss or holdup, but a large model's runs would fill the memory.
+    private const int MaxKeptEvents = 50_000;
+
     private readonly NewSituations _situations;
+    private readonly Dictionary<ScheduledFault, Trial> _keptRuns = [];
+    private long _keptEvents;
 
     public AimedSearch(SearchRuns runs, Simulation calm, int? seeds)
     {
@@ -106,10 +111,14 @@ internal sealed class AimedSearch
         // Two delays of one message add up, and could last longer than the design allows.
         ScheduledFault[] all =
             [.. faults.DistinctBy(each => each.Fault.Kind is FaultKind.Delay ? each.WithLength(default) : each)];
+        if (seed == 1 && all is [var only] && _keptRuns.TryGetValue(only, out var kept))
+            return kept;
         string[] ignoredRules = [.. all.SelectMany(Starts.RulesUpsetBy)];
         var trial = Runs.Try(seed, new FaultSchedule(all) { RunLength = Scale.RunLength, IgnoredRules = ignoredRules });
-        if (seed == 1 && trial.Failure is null)
-            _situations.Observe(trial.Simulation, all);
+        if (seed != 1 || trial.Failure is not null)
+            return trial;
+        _situations.Observe(trial.Simulation, all);
+        KeepIfReusable(trial);
         return trial;
     }
 
@@ -120,4 +129,15 @@ internal sealed class AimedSearch
     /// <summary>Runs a fault, and lists what a second one can strike from a given time on.</summary>
     public List<Target> TargetsAfter(ScheduledFault first, TimeSpan since) =>
         TargetFinder.Find(Try([first]).Simulation, since, since + Scale.Horizon);
+
+    private void KeepIfReusable(Trial trial)
+    {
+        if (trial.Schedule.Faults is not [var only] || _keptEvents + trial.Simulation.EventCount > MaxKeptEvents)
+            return;
+        var isHoldup = only.Fault.Kind is FaultKind.Delay or FaultKind.Pause && only.Length == Scale.Longest;
+        if (only.Fault.Kind is not FaultKind.Loss && !isHoldup)
+            return;
+        _keptRuns.Add(only, trial);
+        _keptEvents += trial.Simulation.EventCount;
+    }
 }

@@ -28,18 +28,18 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
         for (var index = 0; index < Faults.Count; index++)
         {
             if (Faults[index].Fault.Kind is FaultKind.LateStart)
-                RoundStart(index);
+                RoundStart(index, Math.Round);
             else if (Faults[index].Fault.Kind is FaultKind.Skew)
                 ReduceSkew(index);
             else
                 Shorten(index);
         }
 
-        // A delay that has been rounded up may leave room for a rounder start.
+        // A start that only just follows another step can't be rounded down.
         for (var index = 0; index < Faults.Count; index++)
         {
             if (Faults[index].Fault.Kind is FaultKind.LateStart && !IsWholeMilliseconds(Faults[index].Length))
-                RoundStart(index);
+                RoundStart(index, Math.Ceiling);
         }
 
         // An exception's text may contain a time, so only a harm can be expected to stay the same.
@@ -104,12 +104,12 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
         Replace(index, next.Select(scheduled.WithLength));
     }
 
-    private void RoundStart(int index)
+    private void RoundStart(int index, Func<double, double> round)
     {
         var start = Faults[index];
         Replace(index,
             from unitMs in RoundUnitsMs
-            let delayMs = Math.Round(start.Fault.Delay.TotalMilliseconds / unitMs) * unitMs
+            let delayMs = round(start.Fault.Delay.TotalMilliseconds / unitMs) * unitMs
             select start with { Fault = start.Fault with { Delay = delayMs.Milliseconds } });
     }
 

@@ -57,7 +57,7 @@ internal sealed class OverlapFinder
             .Where(step => isLate ? step.Actor != actor : step.Actor == LateActor)
             .ToList();
         if (following is [])
-            return isLate ? new Overlap(_start, message, actor, Rival: null, Lead: TimeSpan.MaxValue, Delays: []) : null;
+            return isLate ? new(_start, message, actor, Rival: null, Lead: TimeSpan.MaxValue, Delays: []) : null;
 
         // Once the rival has been to the sender, the message may carry stale news.
         var atSender = following.Find(step => step.Node == message.Node);

@@ -7,7 +7,7 @@ namespace Fundamentals.Faults;
 /// </summary>
 internal sealed class FaultyRaces(AimedSearch search) : Phase(search)
 {
-    private const int RunsForPairs = 220;
+    private const int RunsForPairs = 160;
     private const int RunsForStragglers = 50;
 
     // A message gets this many faults with its closest start before it gets the first one with its next closest.
