@@ -103,21 +103,11 @@ void RequireService(Simulation sim)
 }
 
 // Refusing every card would stop the thief too, so Ann also shops on a day without a freeze.
-void AddFreezeOrPurchase(
-    Simulation sim, Func<Client, Task> freeze, Func<Client, Task<Copy>> check, bool isFrozen)
+void AddAnnsOwnPurchase(Simulation sim, Func<Client, Task<Copy>> check)
 {
-    if (isFrozen)
-    {
-        AddFreezeThenPay(sim, freeze, check, afterMs: 50);
-        sim.Never("Ann is told “Frozen”, but your order is approved", () => IsRobbed(sim));
-    }
-    else
-    {
-        AddCaller(sim, "Checkout", "Frankfurt", async app => Decide((await check(app)).Value));
-    }
-    var expected = isFrozen ? Refuses : Approves;
-    sim.Eventually(isFrozen ? "the checkout sees the freeze" : "an active card is approved",
-        () => ResultOf(sim, "Checkout") == expected || MayFail(sim));
+    var checkout = AddCaller(sim, "Checkout", "Frankfurt",
+        async app => Decide((await check(app)).Value));
+    sim.Eventually("an active card is approved", () => checkout.Result == Approves || MayFail(sim));
 }
 
 LifelinePeriod WaitOf(Client app)

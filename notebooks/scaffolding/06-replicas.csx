@@ -39,7 +39,7 @@ abstract class ReplicaState : IHasState
 }
 
 // Lets a monitor acknowledge heartbeats and poll the replicas.
-class MonitorBase : IStateMachine
+class MonitorBase : IStateMachine, IDurable
 {
     public string? Primary;
     public string[] Replicas = [];
@@ -97,7 +97,7 @@ class MonitorBase : IStateMachine
 }
 
 // Sends a replica's heartbeats, passes its messages to their handlers and logs what they decide.
-abstract class ReplicaBase : ReplicaState, IStateMachine
+abstract class ReplicaBase : ReplicaState, IStateMachine, IDurable
 {
     readonly List<(Func<bool> IsReady, Action Then)> waits = [];
 

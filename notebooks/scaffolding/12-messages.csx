@@ -14,49 +14,28 @@ class Db(Service app)
         (await app.Call<Found>("Database", new Query(sql))).Rows;
 
     // Returns the first column of every row.
-    public Task<string[]> List(FormattableString sql) =>
-        app.Call<string[]>("Database", new ListQuery(sql));
+    public Task<IReadOnlyList<string>> List(FormattableString sql) =>
+        app.Call<IReadOnlyList<string>>("Database", new ListQuery(sql));
 
     // Runs the statements in one transaction. A duplicate key rolls it back, and returns false.
     public async Task<bool> TryCommit(params FormattableString[] statements) =>
         await app.Call<string>("Database", new Commit(statements)) == "OK";
 }
 
-string[] ListRows(Worker sqlite, FormattableString sql)
+// Describe is called after every commit.
+void AddDatabase(Simulation sim, SqlSnapshot data, Func<SqlSnapshot, string> describe)
 {
-    var joined = System.Runtime.CompilerServices.FormattableStringFactory.Create(
-        $"WITH found (value) AS ({sql.Format}) SELECT group_concat(value, char(10)) FROM found",
-        sql.GetArguments());
-    return sqlite.ExecuteScalar<string>(joined)?.Split('\n') ?? [];
-}
-
-void AddDatabase(Simulation sim, Worker sqlite, Func<string> describe)
-{
-    var state = describe();
-    var lists = new Dictionary<string, string[]>();
+    var state = describe(data);
     sim.AddDurableService("Database", db =>
     {
-        db.Map((Query query) => new Found(sqlite.ExecuteScalar<long>(query.Sql)));
-        db.Map((ListQuery query) => // A job that polls gets the same rows until the next commit.
-        {
-            var sql = query.Sql.ToString();
-            if (!lists.ContainsKey(sql))
-                lists[sql] = ListRows(sqlite, query.Sql);
-            return lists[sql];
-        });
+        db.Map((Query query) => new Found(long.Parse(data.List(query.Sql).FirstOrDefault("0"))));
+        db.Map((ListQuery query) => data.List(query.Sql));
         db.Map((Commit commit) =>
         {
-            try
-            {
-                sqlite.Transaction(() =>
-                    Array.ForEach(commit.Statements, sql => sqlite.Execute(sql)));
-            }
-            catch (Exception error) when (error.Message.StartsWith("SQLite Error 19:"))
-            {
+            if (data.TryCommit(commit.Statements) is not { } committed)
                 return "duplicate key";
-            }
-            lists.Clear();
-            state = describe();
+            data = committed;
+            state = describe(data);
             return "OK";
         });
         db.Show(() => state);
@@ -64,6 +43,11 @@ void AddDatabase(Simulation sim, Worker sqlite, Func<string> describe)
 }
 
 // The opening game.
+var shopDatabase = new SqlSnapshot("""
+    CREATE TABLE orders (id TEXT PRIMARY KEY);
+    CREATE TABLE outbox (id INTEGER PRIMARY KEY, message TEXT);
+    """);
+
 record Buy(string OrderId) { public override string ToString() => "buy"; }
 
 void AddWarehouse(Simulation sim, List<string> shipped) =>
@@ -80,15 +64,11 @@ void RunDeployment(
     Simulation sim, Func<Service, string, Task> checkout, Action<Service>? startup = null)
 {
     sim.Network.Options = new() { Latency = 5.Milliseconds };
-    using var sqlite = Worker.Start("""
-        CREATE TABLE orders (id TEXT PRIMARY KEY);
-        CREATE TABLE outbox (id INTEGER PRIMARY KEY, message TEXT);
-        """);
-    string[] saved = [];
+    IReadOnlyList<string> saved = [];
     List<string> shipped = [], confirmed = [];
-    AddDatabase(sim, sqlite, () =>
+    AddDatabase(sim, shopDatabase, data =>
     {
-        saved = ListRows(sqlite, $"SELECT id FROM orders");
+        saved = data.List($"SELECT id FROM orders");
         return string.Join(", ", saved.DefaultIfEmpty("no orders"));
     });
     sim.AddService("Shop", app =>

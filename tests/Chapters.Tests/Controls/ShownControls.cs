@@ -55,9 +55,16 @@ internal sealed class ShownControls(CSharpSession session, string id, MimeBundle
     public async Task<Verdict> JudgeAsync() => await TryJudgeAsync(effort: 1) ?? throw new InvalidOperationException(
         (await MoveAsync([new(VerdictKey, "")])).Text);
 
-    /// <summary>Asks for a verdict with a multiple of the usual budget. Returns null if the design throws.</summary>
-    public async Task<Verdict?> TryJudgeAsync(int effort) =>
-        (await MoveAsync([new(Interactions.OutcomeOnly, ""), new(VerdictKey, $"{effort}")]))._state.Verdict;
+    /// <summary>
+    /// Asks for a verdict with a multiple of the usual budget. Returns null if the design throws or never ends.
+    /// </summary>
+    public async Task<Verdict?> TryJudgeAsync(int effort)
+    {
+        using var interrupt = new CancellationTokenSource(Patience.Limit);
+        var positions = new Dictionary<string, string> { [Interactions.OutcomeOnly] = "", [VerdictKey] = $"{effort}" };
+        var judged = await session.MoveAsync(id, positions, interrupt.Token);
+        return judged is null ? null : new ShownControls(session, id, judged)._state.Verdict;
+    }
 
     /// <summary>Draws the harm that a verdict names, as "Show me" does.</summary>
     public Task<ShownControls> ShowHarmAsync(Verdict verdict) =>

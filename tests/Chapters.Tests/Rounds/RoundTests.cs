@@ -77,8 +77,9 @@ public sealed class RoundTests(ITestOutputHelper output)
                 var game = await session.RunAsync(new Dictionary<string, string>(answer) { [id] = mutant.Source });
                 var verdict = game is { HasFailed: false } ? await game.TryJudgeAsync(effort: 1) : null;
                 output.WriteLine($"{verdict?.Kind ?? "error"}: {mutant.Change.ReplaceLineEndings(" ")}");
-                if (verdict?.Kind is Green && await game!.TryJudgeAsync(ThoroughEffort) is { Kind: not Green } thorough)
-                    falseGreens.Add($"{mutant.Change}: {thorough.Text}");
+                var thorough = verdict?.Kind is Green ? await game!.TryJudgeAsync(ThoroughEffort) : verdict;
+                if (verdict?.Kind is Green && thorough?.Kind is not Green)
+                    falseGreens.Add($"{mutant.Change}: {thorough?.Text ?? "The thorough search gave no verdict."}");
             }
         }
 

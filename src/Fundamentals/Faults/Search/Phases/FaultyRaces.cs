@@ -17,6 +17,9 @@ internal sealed class FaultyRaces(AimedSearch search) : Phase(search)
 
     protected override int Budget => RunsForPairs + RunsForStragglers;
 
+    // Only a design whose users overlap spends this, and there a race is the likeliest bug.
+    protected override int Shares => 3;
+
     protected override IEnumerable<Trial> Trials()
     {
         var pairs = Pairs().Where(pair => pair.All(Search.Runs.Allows));
