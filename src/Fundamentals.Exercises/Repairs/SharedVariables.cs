@@ -30,7 +30,8 @@ internal sealed class SharedVariables
     /// </summary>
     public string? FindFilledBy(Action run) => _variables.Find(variable => variable.IsFilledBy(run))?.Name;
 
-    private static bool IsCell(Type? type) => type?.Name.StartsWith("Submission#", StringComparison.Ordinal) is true;
+    // Our kernel and .NET Interactive name a cell's class differently.
+    private static bool IsCell(Type? type) => type?.Name.Split('_', '#') is ["Submission", _];
 
     // A cell's variables are fields of one object, which also refers to the earlier cells that it uses.
     private void Watch(object? owner)

@@ -1,12 +1,13 @@
 using System.IO.Compression;
+using System.Text.RegularExpressions;
 using Fundamentals.Cli.Executing;
 using Fundamentals.Notebooks.Documents;
 
 namespace Chapters.Tests.SavedWork;
 
-/// <summary>The last release's notebooks still compile and run. Their outputs may differ.</summary>
+/// <summary>The last release's notebooks run after the upgrade steps. Their outputs may differ.</summary>
 [Trait("Runs", "InFull")]
-public sealed class LastReleaseTests : IDisposable
+public sealed partial class LastReleaseTests : IDisposable
 {
     private readonly TemporaryFolder _folder = new();
 
@@ -16,6 +17,7 @@ public sealed class LastReleaseTests : IDisposable
         var cancellationToken = TestContext.Current.CancellationToken;
         await ExtractNotebooksAsync(cancellationToken);
         _folder.Write("notebooks/setup.csx", Book.ReadPortableSetup());
+        ApplyUpgradeSteps();
         var notebooks = Directory.GetFiles(_folder["notebooks"], "*.ipynb", SearchOption.AllDirectories);
         await using var worker = new NotebookWorker(_folder.Path);
 
@@ -32,6 +34,16 @@ public sealed class LastReleaseTests : IDisposable
     }
 
     public void Dispose() => _folder.Dispose();
+
+    // These are the changelog's steps that a released notebook needs.
+    private void ApplyUpgradeSteps()
+    {
+        foreach (var path in Directory.GetFiles(_folder["notebooks"], "*.*", SearchOption.AllDirectories))
+            File.WriteAllText(path, NeverFixedCall().Replace(File.ReadAllText(path), ""));
+    }
+
+    [GeneratedRegex(@"ui\.NeverFixed\(.*?\);", RegexOptions.Singleline, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex NeverFixedCall();
 
     // The labs are left out, because they take minutes on real servers.
     private async Task ExtractNotebooksAsync(CancellationToken cancellationToken)

@@ -5,7 +5,7 @@ namespace Fundamentals.Tests.Faults.Search;
 
 internal static class Searches
 {
-    private const int EventsPerPhaseOfAGame = 5_000;
+    private const int EventsPerPhaseOfAGame = 6_000;
 
     public static FaultSearch Run(Action<Simulation> scenario, params FaultKind[] without) =>
         FaultSearch.Run(scenario, without: without, cancellationToken: TestContext.Current.CancellationToken);
@@ -18,9 +18,9 @@ internal static class Searches
     {
         var calm = new Simulation(seed: 0);
         scenario(calm);
-        var scope = new SearchScope(
-            kinds is [] ? Enum.GetValues<FaultKind>() : kinds, Permanent: [], [], false, EventsPerPhaseOfAGame);
-        return new ScopedSearch(Play, calm, scope).HasFailed;
+        FaultKind[] without = kinds is [] ? [] : [.. Enum.GetValues<FaultKind>().Except(kinds)];
+        var scope = new SearchScope(Permanent: [], EventsPerPhaseOfAGame);
+        return new ScopedSearch(Play, calm, scope, without, effort: 1).HasFailed;
 
         string? Play(Simulation sim)
         {
