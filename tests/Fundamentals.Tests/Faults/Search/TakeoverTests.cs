@@ -27,6 +27,33 @@ public sealed class TakeoverTests
         sim => RunJobs(sim, workers: 2, jobs: 1, lookups: 0, checksTurn: true), FaultKind.Pause, FaultKind.Crash)
         .AssertPassed();
 
+    [Fact]
+    public void Run_AFollowerThatRestartsAsItsLeaderGoesDown_IsFoundWithinAGamesBudget() =>
+        Assert.True(Searches.FailsWithinAGamesBudget(Follow, FaultKind.Crash));
+
+    // The follower keeps its copy only in memory, and takes over after three failed fetches.
+    private static void Follow(Simulation sim)
+    {
+        var isReplicated = false;
+        var isLost = false;
+        sim.AddDurableService("leader", leader => leader.Map("fetch", () => { }));
+        sim.AddService("follower", follower =>
+        {
+            var hasCopy = false;
+            var misses = 0;
+            follower.Every(1.Seconds, async () =>
+            {
+                var fetch = await Task.WhenAny(follower.Call("leader", "fetch"));
+                misses = fetch.IsFaulted ? misses + 1 : 0;
+                hasCopy |= !fetch.IsFaulted;
+                isReplicated |= hasCopy;
+                isLost |= misses == 3 && isReplicated && !hasCopy;
+            });
+        });
+        sim.Never("the new leader lacks replicated data", () => isLost);
+        sim.RunFor(20.Seconds);
+    }
+
     private static void RunJobs(Simulation sim, int workers, int jobs, int lookups, bool checksTurn)
     {
         List<Job> all = [.. Enumerable.Range(0, jobs).Select(id => new Job(id))];

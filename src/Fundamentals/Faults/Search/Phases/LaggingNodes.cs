@@ -24,7 +24,8 @@ internal sealed class LaggingNodes(AimedSearch search) : Phase(search)
     private IEnumerable<Trial> MissedMessages()
     {
         var updates = Search.Targets.Where(target => target.IsMessage && Calm.Nodes.Contains(target.Receiver));
-        var schedules = AtMost(MaxMessages, updates).Select(missed => OthersFail(missed).Concat(OthersForget(missed)));
+        var schedules = AtMost(MaxMessages, updates)
+            .Select(missed => OthersFail(missed).Concat(OthersForget(missed)).Concat(SenderForgets(missed)));
         return TryEach(InTurns(schedules));
     }
 
@@ -56,5 +57,14 @@ internal sealed class LaggingNodes(AimedSearch search) : Phase(search)
             select new ScheduledFault(Fault.Crash(node), missed.At + (Scale.Outage * share), Scale.Brief)).ToList();
         if (restarts.Count > 0)
             yield return [new(Fault.Partition([missed.Node], [missed.Receiver]), missed.At, Scale.Outage), .. restarts];
+    }
+
+    // A follower restarts just as its leader goes down, so it can't catch up before it has to take over.
+    private IEnumerable<ScheduledFault[]> SenderForgets(Target missed)
+    {
+        if (missed.IsResponse || !Calm.Forgetful.Contains(missed.Node))
+            yield break;
+        var outage = new ScheduledFault(Fault.Crash(missed.Receiver), missed.At, Scale.Outage);
+        yield return [outage, FaultMenu.CrashAfter(missed, Scale.Brief)];
     }
 }
