@@ -65,6 +65,6 @@ internal sealed class LaggingNodes(AimedSearch search) : Phase(search)
         if (missed.IsResponse || !Calm.Forgetful.Contains(missed.Node))
             yield break;
         var outage = new ScheduledFault(Fault.Crash(missed.Receiver), missed.At, Scale.Outage);
-        yield return [outage, FaultMenu.CrashAfter(missed, Scale.Brief)];
+        yield return [FaultMenu.CrashAfter(missed, Scale.Brief), outage];
     }
 }
