@@ -35,6 +35,8 @@ internal sealed class Referee
 
     public Invariants? Rules => _scenarios[0].Calm.Simulation.Trace.Invariants;
 
+    public int ScenarioCount => _scenarios.Count;
+
     public bool FailsWithoutFaults => _scenarios.Exists(scenario => scenario.Calm.Failure is not null);
 
     /// <summary>Runs every scenario with the same picks, and returns the run that is most worth showing.</summary>

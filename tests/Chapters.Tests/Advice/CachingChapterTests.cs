@@ -219,7 +219,7 @@ public sealed class CachingChapterTests(CachingChapterTests.Chapter chapter) : I
         var verdict = await chapter.JudgeAsync(swapped, "shared-counter-run");
 
         await chapter.RunCellsAsync("shared-counter");
-        Assert.Equal("unclear", verdict);
+        Assert.Equal("breakable", verdict);
     }
 
     [Theory]

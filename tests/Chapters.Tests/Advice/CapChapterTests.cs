@@ -190,7 +190,7 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
     [Theory]
     [InlineData(0)]
     [InlineData(500)]
-    public async Task Race_WithAReadAfterTheWrite_IsNeverFixed(int pauseMs)
+    public async Task Race_WithAReadAfterTheWrite_IsNotGreen(int pauseMs)
     {
         var readBack = $$"""
             if (stock != "1 left")

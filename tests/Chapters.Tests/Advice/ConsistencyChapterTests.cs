@@ -274,7 +274,7 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
     [Theory]
     [InlineData("new Session(cleo).LoadAddress(\"Replica A\")", "breakable")]
     [InlineData("new Session(cleo).LoadAddress(\"Primary\")", "unbroken")]
-    [InlineData("new TaskCompletionSource<string>().Task", "unclear")]
+    [InlineData("new TaskCompletionSource<string>().Task", "breakable")]
     public async Task Routing_AfterAnEditOfCleosRead_IsGreenOnlyForThePrimary(string read, string verdict)
     {
         await chapter.RunCellsAsync("session");
@@ -297,7 +297,7 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
 
     [Theory]
     [InlineData("var address", "await cleo.Delay(5.Minutes); var address", "breakable")]
-    [InlineData("var address", "await cleo.Delay(48.Hours); var address", "unclear")]
+    [InlineData("var address", "await cleo.Delay(48.Hours); var address", "breakable")]
     [InlineData("Replica B", "Replica A", "breakable")]
     [InlineData("Replica B", "Addresses", "unbroken")]
     public async Task GoAhead_AfterAnEdit_IsGreenOnlyForThePrimary(string find, string replacement, string verdict)

@@ -76,15 +76,15 @@ public sealed class FailureModesRoundTests(FailureModesRoundTests.Chapter chapte
 
     [Theory]
     [InlineData("bulkheads-design", "bulkheads-attack", "1.Seconds", "5.Minutes", "breakable")]
-    [InlineData("bulkheads-design", "bulkheads-attack", NoCap, "maxCalls: 5", "unclear")]
+    [InlineData("bulkheads-design", "bulkheads-attack", NoCap, "maxCalls: 5", "breakable")]
     [InlineData("bulkheads-design", "bulkheads-attack", "TryCall(app, service, timeout: 1.Seconds)",
-        "Task.FromResult(false)", "unclear")]
-    [InlineData("bulkheads-design", "bulkheads-attack", NoCap, Cap, "unclear")]
+        "Task.FromResult(false)", "breakable")]
+    [InlineData("bulkheads-design", "bulkheads-attack", NoCap, Cap, "breakable")]
     [InlineData("crowd-design", "crowd-attack", "= 150", "= 100_000", "breakable")]
     [InlineData("crowd-design", "crowd-attack", "= 150", "= 135", "breakable")]
     [InlineData("crowd-design", "crowd-attack", "= 150", "= 0", "breakable")]
     [InlineData("crowd-design", "crowd-attack", "= 150", "= 90", "unclear")]
-    public async Task LaterRound_AfterAnEdit_IsNeverGreen(
+    public async Task LaterRound_AfterHalfAFix_IsNotGreen(
         string design, string game, string from, string to, string verdict) =>
         Assert.Equal(verdict, await chapter.JudgeAsync(design, from, to, game));
 

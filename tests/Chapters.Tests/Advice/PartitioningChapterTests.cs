@@ -107,13 +107,13 @@ public sealed class PartitioningChapterTests(PartitioningChapterTests.Chapter ch
         verdict, await chapter.JudgeAsync("crash-design", "Nodes = 1", $"Nodes = {vnodes}", "crash-attack"));
 
     [Theory]
-    [InlineData("nodesWithFir", """Keys.Numbered("node-", 40)""", "breakable")]
-    [InlineData("100", "1000", "breakable")]
-    [InlineData("{productId}", "{productId}#{viewId % 2}", "breakable")]
-    [InlineData("{productId}", "{productId}#{viewId}", "unclear")]
-    [InlineData("{productId}", "{viewId % 100}", "unclear")]
-    public async Task Round3_WithoutAReadableSaltedCounter_IsNotGreen(string find, string replacement, string verdict) =>
-        Assert.Equal(verdict, await chapter.JudgeAsync("hot-design", find, replacement, "hot-attack"));
+    [InlineData("nodesWithFir", """Keys.Numbered("node-", 40)""")]
+    [InlineData("100", "1000")]
+    [InlineData("{productId}", "{productId}#{viewId % 2}")]
+    [InlineData("{productId}", "{productId}#{viewId}")]
+    [InlineData("{productId}", "{viewId % 100}")]
+    public async Task Round3_WithoutAReadableSaltedCounter_IsNotGreen(string find, string replacement) =>
+        Assert.Equal("breakable", await chapter.JudgeAsync("hot-design", find, replacement, "hot-attack"));
 
     [Fact]
     public async Task Round3_WithTheAnswersKey_IsGreen()

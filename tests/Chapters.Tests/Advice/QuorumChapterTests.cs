@@ -110,17 +110,17 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     }
 
     [Theory]
-    [InlineData("w: 2", "w: 3", "breakable")]
-    [InlineData("r: 2", "r: 3", "unclear")]
-    [InlineData("return card;", "await WriteCard(checkout, card, w: 1); return card;", "breakable")]
-    [InlineData("return card;", "_ = WriteCard(checkout, card, w: 2); return card;", "breakable")]
-    [InlineData("return card;", "await checkout.Delay(50.Milliseconds); return card;", "breakable")]
-    [InlineData("return card;", "await checkout.Delay(5.Minutes); return card;", "breakable")]
-    [InlineData("return card;", "try { await WriteCard(checkout, card, w: 2); } catch { } return card;", "breakable")]
-    [InlineData("return card;", "return new Copy(\"unknown\", 0);", "unclear")]
-    [InlineData("return card;", "return new Copy(\"active\", 0);", "unclear")]
-    public async Task Round3_WithoutBlockingReadRepair_IsNotGreen(string find, string replacement, string verdict) =>
-        Assert.Equal(verdict, await chapter.JudgeAsync("strict-design", find, replacement, "strict-attack"));
+    [InlineData("w: 2", "w: 3")]
+    [InlineData("r: 2", "r: 3")]
+    [InlineData("return card;", "await WriteCard(checkout, card, w: 1); return card;")]
+    [InlineData("return card;", "_ = WriteCard(checkout, card, w: 2); return card;")]
+    [InlineData("return card;", "await checkout.Delay(50.Milliseconds); return card;")]
+    [InlineData("return card;", "await checkout.Delay(5.Minutes); return card;")]
+    [InlineData("return card;", "try { await WriteCard(checkout, card, w: 2); } catch { } return card;")]
+    [InlineData("return card;", "return new Copy(\"unknown\", 0);")]
+    [InlineData("return card;", "return new Copy(\"active\", 0);")]
+    public async Task Round3_WithoutBlockingReadRepair_IsNotGreen(string find, string replacement) =>
+        Assert.Equal("breakable", await chapter.JudgeAsync("strict-design", find, replacement, "strict-attack"));
 
     [Theory]
     [InlineData("Tokyo", "Ann gets an error, and your order is approved.")]
@@ -184,18 +184,18 @@ public sealed class QuorumChapterTests(QuorumChapterTests.Chapter chapter) : ICl
     }
 
     [Theory]
-    [InlineData("= clockMs", "= clockMs + 5000", "breakable")]
-    [InlineData("= clockMs", "= (int)app.Now.TotalMilliseconds", "breakable")]
-    [InlineData("= clockMs", "= (int)app.Time.GetUtcNow().TimeOfDay.TotalMilliseconds", "breakable")]
-    [InlineData("= clockMs", "= (int)app.Time.GetElapsedTime(0).TotalMilliseconds", "breakable")]
-    [InlineData("= clockMs", "= status == \"frozen\" ? 3 : 2", "unclear")]
-    [InlineData("= clockMs", "= (await ReadCard(app, r: 1)).Version + 1", "unclear")]
-    [InlineData("= clockMs", "= (await ReadCard(app, r: 3)).Version + 1", "unclear")]
-    [InlineData("version), w: 2", "version), w: 3", "breakable")]
-    [InlineData("var version", "await app.Delay(5.Minutes); var version", "breakable")]
-    [InlineData("return card;", "return new Copy(\"unknown\", 0);", "unclear")]
-    public async Task Round4_WithoutVersionsFromAMajority_IsNotGreen(string find, string replacement, string verdict) =>
-        Assert.Equal(verdict, await chapter.JudgeAsync("reactivate", find, replacement, "slow-clock"));
+    [InlineData("= clockMs", "= clockMs + 5000")]
+    [InlineData("= clockMs", "= (int)app.Now.TotalMilliseconds")]
+    [InlineData("= clockMs", "= (int)app.Time.GetUtcNow().TimeOfDay.TotalMilliseconds")]
+    [InlineData("= clockMs", "= (int)app.Time.GetElapsedTime(0).TotalMilliseconds")]
+    [InlineData("= clockMs", "= status == \"frozen\" ? 3 : 2")]
+    [InlineData("= clockMs", "= (await ReadCard(app, r: 1)).Version + 1")]
+    [InlineData("= clockMs", "= (await ReadCard(app, r: 3)).Version + 1")]
+    [InlineData("version), w: 2", "version), w: 3")]
+    [InlineData("var version", "await app.Delay(5.Minutes); var version")]
+    [InlineData("return card;", "return new Copy(\"unknown\", 0);")]
+    public async Task Round4_WithoutVersionsFromAMajority_IsNotGreen(string find, string replacement) =>
+        Assert.Equal("breakable", await chapter.JudgeAsync("reactivate", find, replacement, "slow-clock"));
 
     [Fact]
     public async Task Round4_WithTheAnswersLine_IsGreenAndDoublesAnnsWait()

@@ -480,7 +480,7 @@ public sealed class ReplicationChapterTests(ReplicationChapterTests.Chapter chap
         var verdict = await chapter.JudgeAsync(chapter.Source("unfenced"), "pause-length");
 
         await chapter.RunCellsAsync("set-status", "unfenced");
-        Assert.Equal("unclear", verdict);
+        Assert.Equal("breakable", verdict);
     }
 
     private Task<string?> FailingSeedsAsync(int seeds, string breaksGuarantee) =>

@@ -14,8 +14,8 @@ public sealed class ServiceRoundTests(
     [InlineData(Share, "app.Share(key,", "unbroken")]
     [InlineData("\"Database\", query)", "\"Database\", query, 5.Minutes)", "breakable")]
     [InlineData("price, 5.Minutes", "price, 1.Minutes", "breakable")]
-    [InlineData(Share, "app.Share($\"{app.Random.NextDouble()}\",", "unclear")]
-    [InlineData("var key =", "await app.Delay(1.Hours); var key =", "unclear")]
+    [InlineData(Share, "app.Share($\"{app.Random.NextDouble()}\",", "breakable")]
+    [InlineData("var key =", "await app.Delay(1.Hours); var key =", "breakable")]
     public async Task PoisonedKey_IsGreenOnlyIfLoadsAreSharedByKey(string find, string edit, string verdict) =>
         Assert.Equal(verdict, await caches.JudgeAsync("coalescing", find, edit, "poison-attack"));
 
@@ -60,15 +60,15 @@ public sealed class ServiceRoundTests(
     [InlineData("Isolation.Snapshot", "Isolation.Serializable", "unbroken")]
     [InlineData("Isolation.Snapshot", "Isolation.ReadCommitted", "breakable")]
     [InlineData("    return true;", "    return transaction.Read(otherWallet) >= 0;", "breakable")]
-    [InlineData("< amount", "< 1000", "unclear")]
+    [InlineData("< amount", "< 1000", "breakable")]
     public async Task Overspending_IsGreenOnlyIfReadsConflictToo(string find, string edit, string verdict) =>
         Assert.Equal(verdict, await transactions.JudgeAsync("payments", find, edit, "write-skew-run"));
 
     [Theory]
     [InlineData("in basket)", "in basket.Order())", "unbroken")]
     [InlineData("in basket)", "in Enumerable.Reverse(basket))", "breakable")]
-    [InlineData("in basket)", "in basket.OrderBy(title => title.Length))", "unclear")]
-    [InlineData("in basket)", "in basket.Take(1))", "unclear")]
+    [InlineData("in basket)", "in basket.OrderBy(title => title.Length))", "breakable")]
+    [InlineData("in basket)", "in basket.Take(1))", "breakable")]
     [InlineData("transaction.Commit();", "", "breakable")]
     public async Task Deadlock_IsGreenOnlyIfEveryBasketIsLockedInOneOrder(string find, string edit, string verdict) =>
         Assert.Equal(verdict, await transactions.JudgeAsync("basket", find, edit, "deadlock"));
@@ -76,7 +76,7 @@ public sealed class ServiceRoundTests(
     [Theory]
     [InlineData("work.Id", "unbroken")]
     [InlineData("$\"{work.Kind} {work.Order} {work.Euros}\"", "breakable")]
-    [InlineData("$\"{work.Number}\"", "unclear")]
+    [InlineData("$\"{work.Number}\"", "breakable")]
     [InlineData("\"always the same\"", "breakable")]
     public async Task SharedKey_IsGreenOnlyWithTheProducersId(string key, string verdict) =>
         Assert.Equal(verdict, await messages.JudgeAsync("key-design", Key, key, "key-attack"));

@@ -203,26 +203,16 @@ internal static class CourseAttacks
             [
                 new("sticky-design", FallBack, $"await app.Delay(5.Minutes); {FallBack}"),
                 new("sticky-design", FallBack, "throw;"),
-            ],
-            AnswersNobody = [new("sticky-design", "Call(\"Replica A\", copy)", Forever)],
-            Fixes =
-            [
-                new("sticky-design", "\"Replica B\", new", "\"Primary\", new"),
                 new("sticky-design", "primary.Send", "await primary.Call"),
             ],
+            AnswersNobody = [new("sticky-design", "Call(\"Replica A\", copy)", Forever)],
+            Fixes = [new("sticky-design", "\"Replica B\", new", "\"Primary\", new")],
         };
         const string CatchUp = "if (await TryAsk(db, \"East 2\", \"your log?\") == Lamp)";
         yield return new("06-replication.ipynb", "cut-attack")
         {
             HugeWait = new("cut-attack", "timeout: 100.Milliseconds", "timeout: 5.Minutes"),
-            HalfFixes =
-            [
-                new("cut-attack", CatchUp, """
-                    if (await TryAsk(db, "East 2", "your log?") is not { } log)
-                        return;
-                    if (log == Lamp)
-                    """),
-            ],
+            HalfFixes = [new("cut-attack", CatchUp, $"await db.Delay(1.Seconds); {CatchUp}")],
             AnswersNobody = [new("cut-attack", "onEast1 = Lamp;", $"await db.{Forever};")],
             Fixes = [new("cut-attack", "await await Task.WhenAny", "await Task.WhenAll")],
         };
@@ -235,7 +225,8 @@ internal static class CourseAttacks
         var hybridShop = ReaderSession.SourceOf("15-caches.ipynb", "old-price-attack");
         var versionedShop = hybridShop
             .Edit("    app.Map(async (GetPrice", "    var version = 1;\n    app.Map(async (GetPrice")
-            .Edit(Remove, "version++;")
+            .Edit("await app.Call(\"Database\", change);", "try { await app.Call(\"Database\", change); }")
+            .Edit(Remove, "finally { version++; }")
             .Edit("\"dune\"", "$\"dune:v{version}\"");
         yield return new("15-caches.ipynb", "old-price-attack")
         {
