@@ -81,7 +81,7 @@ void AttackPage(Func<Service, SimpleBreaker, Task> render) => Interact(ui =>
         start: 3000, unit: "ms");
     var breaker = new SimpleBreaker(failureThreshold: 5, breakDuration: 5.Seconds);
     var (lost, playback) = RunOpeningSale(slowMs.Milliseconds, app => render(app, breaker));
-    ui.Outcome($"{lost:N0}", lost > 0 ? OutcomeKind.Harm : OutcomeKind.Safe, "lost");
+    ui.Outcome($"{lost:N0}", lost > 0 ? OutcomeKind.Harm : OutcomeKind.Safe, "customers lost");
     ui.AttackGoal("Lose 1,000 customers, despite the timeout and the breaker.", lost >= 1000,
         success: "The workers can't keep up, and customers leave after waiting 2 s.");
     var title = $"The shop loses {(lost == 0 ? "no" : $"{lost:N0}")} customers, "

@@ -195,19 +195,24 @@ void RunSharedChange(Simulation sim, Action<Simulation> addServers)
     int CountQueries() => sim.Trace.Events.Count(e => e.Message is { To: "Database" });
     var ann = sim.AddUser("Ann", after: 3.Seconds, async ann =>
     {
-        var isChanged = sim.StateOf<string>("Database") == "32 EUR" && maya.IsFinished;
-        var page = await OpenPage(ann, "Server B");
-        isStale = isChanged && page != "sees 32 EUR";
-        var queriesBefore = CountQueries();
-        await OpenPage(ann, "Server B");
-        isCacheUseless = CountQueries() > queriesBefore;
+        // She comes back after any expiry, and a write that is very late can land between visits.
+        var page = "";
+        foreach (var pause in new[] { 0.Seconds, 1.Hours, 2.Seconds })
+        {
+            await ann.Delay(pause);
+            var isChanged = sim.StateOf<string>("Database") == "32 EUR" && maya.IsFinished;
+            var queriesBefore = CountQueries();
+            page = await OpenPage(ann, "Server B");
+            isStale |= isChanged && page != "sees 32 EUR";
+            isCacheUseless |= pause == 2.Seconds && CountQueries() > queriesBefore;
+        }
         return page;
     });
     bool HasFault() => sim.Faults.Schedule.Faults.Count > 0;
     sim.Never("Ann sees a stale price", () => isStale);
     sim.Never("the cache saves no query", () => isCacheUseless && !HasFault());
     sim.Eventually("Ann sees the new price", () => ann.Result == "sees 32 EUR" || HasFault());
-    sim.RunFor(10.Seconds);
+    sim.RunFor(2.Hours);
 }
 
 AttackOptions CreateGame(Action<Service> webServer) => new()
@@ -228,7 +233,7 @@ AttackOptions CreateGame(Action<Service> webServer) => new()
         (new Story("Ann sees the old price")
             .Then("Server → Maya: OK", "Maya removes nothing, because the cache is empty.")
             .Then("Server holds 20 EUR", "Bob's query returns, and fills in the old price.")
-            .Harm("Server → Ann: 20 EUR", "Nothing removes it again."),
+            .Harm("Server → Ann: 20 EUR", "Ann gets it from the cache."),
             "The old price was on its way to the cache, where Maya couldn't reach it."),
         (new Story("*Ann sees 25 EUR")
             .Then("Server → Maya: OK")

@@ -70,7 +70,8 @@ internal sealed class Referee
 
     private Ruling Reject(PickedRun failure)
     {
-        var verdict = new Verdict(VerdictKind.Breakable, RunReport.AccountOf(failure))
+        var variant = failure.Scenario == _scenarios[0] ? "" : " That's in a variant of this story.";
+        var verdict = new Verdict(VerdictKind.Breakable, RunReport.AccountOf(failure) + variant)
         {
             NeedsNoFault = failure.Trial.Schedule.Faults.Count == 0,
             Draw = () => new RunReport(failure, _options).Picture,

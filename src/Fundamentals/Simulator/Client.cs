@@ -19,6 +19,7 @@ public sealed class Client : Caller, IReceiver
     private readonly Endpoint _endpoint;
     private Task? _runner;
     private volatile bool _finished;
+    private bool _hasGivenUp;
 
     internal Client(Simulation simulation, string name, Func<Client, Task> script)
         : base(simulation, name)
@@ -61,7 +62,7 @@ public sealed class Client : Caller, IReceiver
     /// Gets whether a call has had a response that wasn't an error, and the script hasn't since ended with a timeout or
     /// an error. It's null until the client makes a call.
     /// </summary>
-    public bool? IsServed { get; internal set; }
+    public bool? IsServed { get; private set; }
 
     /// <summary>Gets the node that the client is next to, or an empty string if it was added without one.</summary>
     public string Home => Simulation.Trace.Homes.GetValueOrDefault(Name, "");
@@ -100,7 +101,8 @@ public sealed class Client : Caller, IReceiver
 
         var trace = Simulation.Trace;
         trace.Current = trace.Add(Simulation.Now, TraceKind.Deliver, Name, message, cause: sent);
-        IsServed |= message.Body is not (Refusal or INamedBody { IsError: true });
+        var isError = message.Body is Refusal or INamedBody { IsError: true };
+        IsServed |= !isError && !_hasGivenUp;
         call.Receive(message.Body);
     }
 
@@ -113,6 +115,13 @@ public sealed class Client : Caller, IReceiver
         var call = new QuietCall(this);
         call.Begin(to, body, timeout: null, CancellationToken.None);
         return call.Response;
+    }
+
+    /// <summary>Records that a failed call has ended the script, which no response to another call can undo.</summary>
+    internal void GiveUp()
+    {
+        _hasGivenUp = true;
+        IsServed = false;
     }
 
     /// <summary>Runs the script until its first await.</summary>

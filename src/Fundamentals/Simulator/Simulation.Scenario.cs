@@ -86,7 +86,7 @@ public sealed partial class Simulation
             catch (Exception error) when (Responses.DescribeFailedCall(error) is { } result)
             {
                 client.Result = result;
-                client.IsServed = false;
+                client.GiveUp();
             }
 
             if (client.Result != "")

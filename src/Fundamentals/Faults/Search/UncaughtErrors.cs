@@ -22,7 +22,7 @@ internal sealed class UncaughtErrors(Simulation sim)
             : arrivals.TakeLast(1).Where(arrival => arrival.At == sim.Now && IsErrorStatus(arrival));
         if (!suspects.Any(arrival => arrival.Node == client.Name))
             return false;
-        client.IsServed = false;
+        client.GiveUp();
         Clients.Add(client.Name);
         return true;
     }
