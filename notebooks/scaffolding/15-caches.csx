@@ -193,23 +193,26 @@ void RunSharedChange(Simulation sim, Action<Simulation> addServers)
         maya => ChangePrice(maya, euros: 32, "Server A"));
     var (isStale, isCacheUseless) = (false, false);
     int CountQueries() => sim.Trace.Events.Count(e => e.Message is { To: "Database" });
-    var ann = sim.AddUser("Ann", after: 3.Seconds, async ann =>
+    async Task<string> Visit(Client customer)
     {
-        // She comes back after any expiry, and a write that is very late can land between visits.
-        var page = "";
-        foreach (var pause in new[] { 0.Seconds, 1.Hours, 2.Seconds })
-        {
-            await ann.Delay(pause);
-            var isChanged = sim.StateOf<string>("Database") == "32 EUR" && maya.IsFinished;
-            var queriesBefore = CountQueries();
-            page = await OpenPage(ann, "Server B");
-            isStale |= isChanged && page != "sees 32 EUR";
-            isCacheUseless |= pause == 2.Seconds && CountQueries() > queriesBefore;
-        }
+        var isChanged = sim.StateOf<string>("Database") == "32 EUR" && maya.IsFinished;
+        var page = await OpenPage(customer, "Server B");
+        isStale |= isChanged && page != "sees 32 EUR";
+        return page;
+    }
+
+    // Cleo comes after any expiry, and a write that is very late can land between her and Ann.
+    sim.AddUser("Dan", after: 3.Seconds, Visit);
+    sim.AddUser("Cleo", after: 1.Hours, Visit);
+    var ann = sim.AddUser("Ann", after: 1.Hours + 2.Seconds, async ann =>
+    {
+        var queriesBefore = CountQueries();
+        var page = await Visit(ann);
+        isCacheUseless = CountQueries() > queriesBefore;
         return page;
     });
     bool HasFault() => sim.Faults.Schedule.Faults.Count > 0;
-    sim.Never("Ann sees a stale price", () => isStale);
+    sim.Never("a customer sees a stale price", () => isStale);
     sim.Never("the cache saves no query", () => isCacheUseless && !HasFault());
     sim.Eventually("Ann sees the new price", () => ann.Result == "sees 32 EUR" || HasFault());
     sim.RunFor(2.Hours);

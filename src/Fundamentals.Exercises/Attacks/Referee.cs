@@ -14,8 +14,10 @@ internal sealed record Ruling(Verdict Verdict, PickedRun? Failure = null);
 /// </summary>
 internal sealed class Referee
 {
-    // The scenarios share this. The `verdict` benchmark shows what it costs in a browser.
-    private const long EventsPerPhase = 6_000;
+    // The `verdict` benchmark shows what these cost in a browser. The busiest scenario has the most that can go wrong,
+    // while the others mostly show that an answer isn't hard-coded.
+    private const long EventsPerPhaseOfBusiest = 3_600;
+    private const long EventsPerPhaseOfOthers = 900;
 
     private readonly AttackOptions _options;
     private readonly List<AttackedScenario> _scenarios;
@@ -54,12 +56,13 @@ internal sealed class Referee
             return Reject(Play([]));
         if (menu?.Find() is { } picks)
             return Reject(Play(picks));
+        var busiest = _scenarios.MaxBy(scenario => scenario.Calm.Simulation.EventCount);
         List<ScopedSearch> searches = [];
         foreach (var scenario in _scenarios)
         {
             var permanent = JudgedFaults.Permanent(scenario.Calm.Simulation, _options);
-            var scope = new SearchScope(permanent, EventsPerPhase / _scenarios.Count);
-            var search = scenario.Search(scope, _options.Without, effort);
+            var budget = scenario == busiest ? EventsPerPhaseOfBusiest : EventsPerPhaseOfOthers;
+            var search = scenario.Search(new SearchScope(permanent, budget), _options.Without, effort);
             if (search.HasFailed)
                 return Reject(new PickedRun(scenario, search.Shrink()));
             searches.Add(search);

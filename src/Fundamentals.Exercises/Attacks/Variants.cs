@@ -7,7 +7,7 @@ internal sealed class Variants(int number)
 {
     // A scenario runs on its caller's thread.
     [ThreadStatic]
-    private static Variants? _running;
+    private static Variants? Current;
 
     /// <summary>Gets how many variants the scenario has shown to have.</summary>
     public int Count { get; private set; } = 1;
@@ -16,7 +16,7 @@ internal sealed class Variants(int number)
 
     public static T Choose<T>(IReadOnlyList<T> values)
     {
-        if (_running is not { } running)
+        if (Current is not { } running)
             return values[0];
         running.Count = Math.Max(running.Count, values.Count);
         return values[running.Number % values.Count];
@@ -24,15 +24,15 @@ internal sealed class Variants(int number)
 
     public void Run(Action<Simulation> scenario, Simulation sim)
     {
-        var outer = _running;
-        _running = this;
+        var outer = Current;
+        Current = this;
         try
         {
             scenario(sim);
         }
         finally
         {
-            _running = outer;
+            Current = outer;
         }
     }
 }

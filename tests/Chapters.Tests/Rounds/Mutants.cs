@@ -16,13 +16,14 @@ internal static class Mutants
     /// <summary>Mutates each of a cell's declarations that an answer has touched.</summary>
     public static IEnumerable<Mutant> Of(string answer, string original)
     {
-        var untouched = RoundSession.Parse(original).Members.Select(member => $"{member}").ToHashSet();
+        var untouched = RoundSession.Parse(original).Members.SelectMany(PartsOf).Select(part => $"{part}").ToHashSet();
         var root = RoundSession.Parse(answer);
         var texts = root.DescendantNodes().OfType<LiteralExpressionSyntax>()
             .Where(literal => literal.Token.Value is string).Select(literal => $"{literal}").Distinct().ToList();
         var changes =
-            from member in root.Members.Where(member => !untouched.Contains($"{member}"))
-            from node in member.DescendantNodes()
+            from member in root.Members
+            from part in PartsOf(member).Where(part => !untouched.Contains($"{part}"))
+            from node in part.DescendantNodes()
             from change in ChangesTo(node, member, texts)
             select change;
         return changes
@@ -30,6 +31,12 @@ internal static class Mutants
             .Where(mutant => mutant.Source != answer)
             .DistinctBy(mutant => mutant.Source);
     }
+
+    // Where the design is inside its scenario, the rules and the other services aren't part of the answer.
+    private static IEnumerable<SyntaxNode> PartsOf(MemberDeclarationSyntax member) =>
+        member is MethodDeclarationSyntax { Body: { } body } && $"{body}".Contains("sim.RunFor(", StringComparison.Ordinal)
+            ? body.Statements
+            : [member];
 
     private static IEnumerable<Edit> ChangesTo(SyntaxNode node, SyntaxNode member, List<string> texts) => node switch
     {

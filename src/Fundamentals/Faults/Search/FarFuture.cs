@@ -103,7 +103,9 @@ internal sealed class FarFuture(AimedSearch search)
 
     private TimeSpan ReachWith(ScheduledFault[] faults)
     {
-        var maxEvents = MaxEventsFor(search.Baseline);
+        // It takes several such runs to try one late message, so a scope's budget must pay for more than one.
+        var eventsInScope = (long?)(search.Runs.Scope?.EventsPerPhase * search.Effort / 2);
+        var maxEvents = Math.Min(MaxEventsFor(search.Baseline), eventsInScope ?? long.MaxValue);
         var overtime = new ExtraTime(Farthest, maxEvents, IsDone: sim => sim.EventCount >= maxEvents);
         var probe = search.Runs.RunOn(seed: 1, new FaultSchedule(faults), search.Scale.CalmLength, overtime);
         if (probe?.Simulation is not { } extended)

@@ -5,7 +5,7 @@ namespace Fundamentals.Tests.Faults.Search;
 
 internal static class Searches
 {
-    private const int EventsPerPhaseOfAGame = 6_000;
+    private const int EventsPerPhaseOfAGame = 3_600;
 
     public static FaultSearch Run(Action<Simulation> scenario, params FaultKind[] without) =>
         FaultSearch.Run(scenario, without: without, cancellationToken: TestContext.Current.CancellationToken);

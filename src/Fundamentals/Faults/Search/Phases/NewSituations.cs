@@ -30,9 +30,8 @@ internal sealed class NewSituations(AimedSearch search) : Phase(search)
 
     protected override int Budget => 700;
 
-    // It never runs out of ideas, so it also gets half of what the earlier phases had no use for.
-    protected override double EventsInScope =>
-        base.EventsInScope + (Search.Phases.TakeWhile(phase => phase != this).Sum(phase => phase.UnspentEvents) / 2);
+    // It finds the pairs that no other phase aims at.
+    protected override int Shares => 3;
 
     private bool HasSpentEvents =>
         Search.Runs.IsForRepair && RunCount >= FewestRunsForRepair && _eventCount >= EventsForRepair * Search.Effort;
