@@ -50,6 +50,13 @@ var shopDatabase = new SqlSnapshot("""
 
 record Buy(string OrderId) { public override string ToString() => "buy"; }
 
+void AddCheckout(Simulation sim, Func<Service, string, Task> checkout, Action<Service>? startup) =>
+    sim.AddService("Shop", app =>
+    {
+        app.Map((Buy buy) => checkout(app, buy.OrderId));
+        startup?.Invoke(app);
+    });
+
 void AddWarehouse(Simulation sim, List<string> shipped) =>
     sim.AddService("Warehouse", app => app.Map(async (Deliver message) =>
     {
@@ -71,11 +78,7 @@ void RunDeployment(
         saved = data.List($"SELECT id FROM orders");
         return string.Join(", ", saved.DefaultIfEmpty("no orders"));
     });
-    sim.AddService("Shop", app =>
-    {
-        app.Map((Buy buy) => checkout(app, buy.OrderId));
-        startup?.Invoke(app);
-    });
+    AddCheckout(sim, checkout, startup);
     sim.AddNode("Queue", new MessageQueue("Warehouse"));
     AddWarehouse(sim, shipped);
 
