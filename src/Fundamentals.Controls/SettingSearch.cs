@@ -36,7 +36,7 @@ internal sealed class SettingSearch
     /// <summary>Gets a sentence for a search that has no objection.</summary>
     public string Coverage => _untried.Count > 0
         ? $"No setting in a sample of {_runs.Count} meets the goal any more."
-        : "No setting meets the goal any more.";
+        : $"None of the {_runs.Count} settings meets the goal any more.";
 
     /// <summary>Names a run's setting and its harm.</summary>
     public static string Describe(ControlPanel run)

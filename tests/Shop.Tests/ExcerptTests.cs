@@ -39,6 +39,7 @@ public sealed class ExcerptTests
         ("03-pacelc.ipynb", "strict-attack-why"),
         ("03-pacelc.ipynb", "slow-clock-why"),
         ("10-partitioning.ipynb", "hot-attack-why"),
+        ("12-messages.ipynb", "deployment-why"),
         ("tour.ipynb", "retries-why"),
         ("tour.ipynb", "models-why"),
         ("tour.ipynb", "search-why"),

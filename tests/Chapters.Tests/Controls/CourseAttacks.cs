@@ -241,6 +241,7 @@ internal static class CourseAttacks
             AnswersNobody = [new("old-price-attack", "await app.Call(\"Database\", change);", $"await app.{Forever};")],
             Fixes = [new("old-price-attack", hybridShop, versionedShop)],
         };
+        var dualWrite = ReaderSession.SourceOf("12-messages.ipynb", "deployment-attack").Split("NetworkAttack")[0];
         yield return new("12-messages.ipynb", "deployment-attack")
         {
             HugeWait = new("deployment-attack", "Publish(orderId))", "Publish(orderId), timeout: 5.Minutes)"),
@@ -250,6 +251,7 @@ internal static class CourseAttacks
                 new("deployment-attack", Publish, $"try {{ }} finally {{ {Publish} }}"),
             ],
             AnswersNobody = [new("deployment-attack", "await new Db", $"await app.{Forever}; await new Db")],
+            Fixes = [new("deployment-attack", dualWrite, ReaderSession.ListingOf("12-messages.ipynb", "deployment-why"))],
         };
         yield return new("12-messages.ipynb", "debit-attack")
         {

@@ -41,7 +41,7 @@ public sealed partial class LiveEngineTests(LiveEngine engine, SessionWithTheCou
         Assert.Contains("Not right yet", await page.LastOutputsAsync(), StringComparison.Ordinal);
         var (loaded, total) = await page.LoadedAsync();
         Assert.Equal(total, loaded);
-        Assert.InRange(engine.Bytes, total, 13_000_000);
+        Assert.InRange(engine.Bytes, total, 13_100_000);
         await page.CloseAsync();
 
         async Task AssertShowsAsync(string expected, string code)

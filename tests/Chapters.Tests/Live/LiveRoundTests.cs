@@ -1,4 +1,7 @@
+using Chapters.Tests.Advice;
 using Chapters.Tests.Controls;
+using Microsoft.Playwright;
+using static Microsoft.Playwright.Assertions;
 
 namespace Chapters.Tests.Live;
 
@@ -7,6 +10,9 @@ namespace Chapters.Tests.Live;
 [Trait("Runs", "InFull")]
 public sealed class LiveRoundTests(LiveEngine engine)
 {
+    private static readonly LocatorAssertionsToContainTextOptions Patiently =
+        new() { Timeout = (float)Patience.Limit.TotalMilliseconds };
+
     [Theory]
     [MemberData(nameof(PlayedRound.Chapters), MemberType = typeof(PlayedRound))]
     public async Task Rounds_OfAChapter_CanEachBeWon(string chapter)
@@ -21,5 +27,48 @@ public sealed class LiveRoundTests(LiveEngine engine)
         }
 
         Assert.Empty(open.Problems);
+    }
+
+    [Fact]
+    public async Task RoundWithControls_EditedUndoneAndFixed_ShowsEachHarmAndJudgesOnlyEdits()
+    {
+        var open = await engine.OpenBookAsync("03-pacelc");
+        await open.UnfoldAsync();
+        var design = open.Page.Locator(".cell[data-key='reactivate']");
+        var game = open.Page.Locator(".cell[data-key='slow-clock']");
+        var panel = game.Locator("> .outputs > control-panel");
+        var feedback = panel.Locator(".feedback");
+        var original = ReaderSession.SourceOf("03-pacelc.ipynb", "reactivate");
+        await design.Locator(".edit").ClickAsync();
+
+        await RunWithVersionAsync("clockMs + 1");
+        await Expect(feedback).ToContainTextAsync("robbed", Patiently);
+        await Expect(feedback).ToBeInViewportAsync();
+        await PlayedRound.ShowMe(panel).ClickAsync();
+        await panel.Locator(".verdict.met").WaitForAsync();
+        await panel.GetByRole(AriaRole.Button, new() { Name = "Reset the controls" }).ClickAsync();
+        await Expect(panel.Locator(".earlier")).ToBeEmptyAsync();
+
+        await RunWithVersionAsync("(await ReadCard(app, r: 3)).Version + 1");
+        await Expect(feedback).ToContainTextAsync("Support gets an error", Patiently);
+        await PlayedRound.ShowMe(panel).ClickAsync();
+        await Expect(panel.Locator("diagram-view")).ToContainTextAsync("Support gets an error", Patiently);
+
+        await design.Locator(".undo").ClickAsync();
+        await design.Locator(".run").ClickAsync();
+        await Expect(panel.Locator(".footer .verdict")).ToContainTextAsync("Not yet", Patiently);
+        await panel.Locator(".feedback:empty").WaitForAsync(new() { State = WaitForSelectorState.Attached });
+
+        await RunWithVersionAsync("(await ReadCard(app, r: 2)).Version + 1");
+        await panel.Locator(".feedback[data-tone=safe]").WaitForAsync();
+        await open.Page.ReloadAsync();
+        await Expect(game.Locator(".stale-notice")).ToContainTextAsync("Your edit is saved", Patiently);
+        Assert.Empty(open.Problems);
+
+        async Task RunWithVersionAsync(string version)
+        {
+            await design.Locator(".cm-content").FillAsync(original.Edit("= clockMs", $"= {version}"));
+            await design.Locator(".run").ClickAsync();
+        }
     }
 }

@@ -114,11 +114,11 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
     }
 
     [Theory]
-    [InlineData("a == 3 && b == 1", "Safe", "breakable", "")]
+    [InlineData("a == 3 && b == 1", "Safe", "breakable", "“B” set to “1”")]
     [InlineData("a == 3 && b == 3", "Safe", "breakable", "")]
-    [InlineData("b > a", "Safe", "unbroken", "all 10 settings")]
-    [InlineData("false", "Refused", "unclear", "refused")]
-    [InlineData("false", "Harm", "unclear", "harm")]
+    [InlineData("b > a", "Safe", "unclear", "the 10 settings")]
+    [InlineData("false", "Refused", "unclear", "the 10 settings")]
+    [InlineData("false", "Harm", "breakable", "“ends”")]
     public async Task Move_ForAVerdict_TriesEverySetting(string isMet, string outcome, string kind, string text)
     {
         var shown = await ShowAsync($$"""
@@ -140,7 +140,7 @@ public sealed class InteractionTests(InteractionTests.SharedSession shared) : IC
 
     [Theory]
     [InlineData(1_000, "breakable", "")]
-    [InlineData(-1, "unbroken", "a sample of 256")]
+    [InlineData(-1, "unclear", "a sample of 256")]
     public async Task Move_ForAVerdictOnALongSlider_SamplesItsEnds(int weakness, string kind, string text)
     {
         var shown = await ShowAsync($$"""

@@ -30,7 +30,10 @@ internal sealed class Relevance
         Decisive = Drawable(mentioned);
         var retries = mentioned.Select(NextAttempt).OfType<Flight>();
         var supporting = WithPartners(
-            [.. mentioned, .. retries, .. LastWrites(), .. causes, .. FirstLosses(), .. OtherNews(start)]);
+        [
+            .. mentioned, .. retries, .. LastWrites(), .. causes, .. FirstLosses(), .. OtherNews(start),
+            .. UniqueRequests(),
+        ]);
         Ranked = [.. Drawable(mentioned.Concat(supporting)).Take(MaxLabeled)];
     }
 
@@ -76,6 +79,13 @@ internal sealed class Relevance
             .Where(kind => kind.Count() <= SmallRun).SelectMany(kind => kind);
         return others.OrderByDescending(_traffic.ChangesReceiver);
     }
+
+    // That a message changed nothing can be the bug, as with an invalidation that comes too early.
+    private IEnumerable<Flight> UniqueRequests() => _traffic.All
+        .Where(flight => !_traffic.IsResponse(flight) && flight.End?.Id <= _run.Events.Count)
+        .GroupBy(flight => (flight.Message.To, flight.Name))
+        .Where(kind => kind.Count() == 1)
+        .Select(kind => kind.Single());
 
     // A request without its response would look unanswered.
     private IEnumerable<Flight> WithPartners(IEnumerable<Flight> flights)
