@@ -58,6 +58,8 @@ internal sealed class AimedSearch
 
     public OtherOutages OtherOutages => field ??= new(this);
 
+    public Detours Detours => field ??= new(this);
+
     public FarFuture FarFuture => field ??= new(this);
 
     public SearchRuns Runs { get; }

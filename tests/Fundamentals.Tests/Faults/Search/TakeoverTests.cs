@@ -23,6 +23,10 @@ public sealed class TakeoverTests
         Searches.FailsWithinAGamesBudget(sim => RunJobs(sim, workers: 2, jobs: 1, lookups: 0, checksTurn: false)));
 
     [Fact]
+    public void Run_ARouterThatForgetsItsDetour_IsFoundWithinAGamesBudget() =>
+        Assert.True(Searches.FailsWithinAGamesBudget(RouteOrders, FaultKind.Isolate, FaultKind.Crash));
+
+    [Fact]
     public void Run_AStoreThatChecksWhoUnlists_Passes() => Searches.RunWithOnly(
         sim => RunJobs(sim, workers: 2, jobs: 1, lookups: 0, checksTurn: true), FaultKind.Pause, FaultKind.Crash)
         .AssertPassed();
@@ -52,6 +56,37 @@ public sealed class TakeoverTests
         });
         sim.Never("the new leader lacks replicated data", () => isLost);
         sim.RunFor(20.Seconds);
+    }
+
+    // A new order avoids a database that has failed, and only the router's memory says where each order went.
+    private static void RouteOrders(Simulation sim)
+    {
+        HashSet<(string Database, string Order)> rows = [];
+        foreach (var name in (string[])["usual", "spare"])
+            sim.AddDurableService(name, db => db.Map((string order) => { rows.Add((name, order)); }));
+        sim.AddService("router", app =>
+        {
+            Dictionary<string, string> routes = [];
+            var hasFailed = false;
+            app.Map(async (string order) =>
+            {
+                routes.TryAdd(order, hasFailed ? "spare" : "usual");
+                var call = app.Call(routes[order], order, timeout: 300.Milliseconds);
+                hasFailed |= (await Task.WhenAny(call)).IsFaulted;
+                await call;
+            });
+        });
+        foreach (var second in (int[])[1, 4, 7, 10])
+        {
+            sim.AddUser($"user {second}", after: second.Seconds, async user =>
+            {
+                while ((await Task.WhenAny(user.Call("router", user.Name))).IsFaulted)
+                    await user.Delay(1.Seconds);
+            });
+        }
+
+        sim.Never("an order is saved twice", () => rows.DistinctBy(row => row.Order).Count() < rows.Count);
+        sim.RunFor(30.Seconds);
     }
 
     private static void RunJobs(Simulation sim, int workers, int jobs, int lookups, bool checksTurn)

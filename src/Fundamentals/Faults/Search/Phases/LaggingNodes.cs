@@ -1,9 +1,10 @@
 namespace Fundamentals.Faults;
 
 /// <summary>
-/// Lets one node fall behind in three ways. It's held up until its successor crashes (<see cref="Takeovers"/>), or its
+/// Lets one node fall behind in several ways. It's held up until its successor crashes (<see cref="Takeovers"/>), or its
 /// calls are all slow (<see cref="DelayStack"/>), or it misses a message, and then the nodes that know better fail.
-/// In each, the faults are far apart, so pairs that follow the retries miss them.
+/// Or work goes around it, and its caller then forgets that (<see cref="Detours"/>). In each, the faults are far
+/// apart, so pairs that follow the retries miss them.
 /// </summary>
 internal sealed class LaggingNodes(AimedSearch search) : Phase(search)
 {
@@ -18,8 +19,8 @@ internal sealed class LaggingNodes(AimedSearch search) : Phase(search)
 
     private Trace Calm => Search.Baseline.Trace;
 
-    protected override IEnumerable<Trial> Trials() =>
-        InTurns([new Takeovers(Search).Trials(), DelayStack.TryAll(Search), MissedMessages()]);
+    protected override IEnumerable<Trial> Trials() => InTurns(
+        [new Takeovers(Search).Trials(), DelayStack.TryAll(Search), MissedMessages(), TryEach(Search.Detours.Pairs)]);
 
     private IEnumerable<Trial> MissedMessages()
     {
