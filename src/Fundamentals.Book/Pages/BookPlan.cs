@@ -46,6 +46,12 @@ internal sealed record PlannedPage(string Notebook, string File, PageRole Role, 
     /// <summary>Gets a value indicating whether it's the tour, which works like a chapter without a number.</summary>
     public bool IsTour => Role == PageRole.Chapter && CoursePart.Tour.Chapters.Contains(Path.GetFileName(Notebook));
 
+    /// <summary>Gets its place in the course, or null if it's neither the tour nor one of the chapters.</summary>
+    public CourseChapter? InCourse => Role == PageRole.Chapter ? CoursePart.Find(Path.GetFileName(Notebook)) : null;
+
+    /// <inheritdoc cref="CourseChapter.IsOptional"/>
+    public bool IsOptional => InCourse?.IsOptional == true;
+
     /// <summary>Gets the number of the chapter that it is, or belongs to, as the file's name has it: "02"; null where that begins with none, or the title says it: "Lab 2".</summary>
     public string? Number =>
         !BelongsToChallenge && Path.GetFileName(Notebook).Split('-') is [{ Length: > 0 } number, _, ..]

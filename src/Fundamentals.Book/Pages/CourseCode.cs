@@ -15,8 +15,7 @@ internal static class CourseCode
     {
         // Readers put other notebooks next to a clone's chapters, so being in that folder isn't enough.
         var name = Path.GetFileName(notebook.Path);
-        var isInCourse = CoursePart.All.Prepend(CoursePart.Tour).Any(part => part.Chapters.Contains(name));
-        if (courseNotebooks is null || !isInCourse)
+        if (courseNotebooks is null || CoursePart.Find(name) is null)
             return false;
         try
         {

@@ -2,9 +2,8 @@ namespace Fundamentals.Book.Pages;
 
 /// <summary>A part of the course. The book and VS Code's Course view take their reading order from here.</summary>
 /// <param name="Title">Its heading.</param>
-/// <param name="Introduction">What the front page says about it.</param>
-/// <param name="Chapters">The file names of its notebooks, in reading order.</param>
-internal sealed record CoursePart(string Title, string Introduction, IReadOnlyList<string> Chapters)
+/// <param name="Entries">Its chapters, by their numbers.</param>
+internal sealed record CoursePart(string Title, IReadOnlyList<CourseChapter> Entries)
 {
     /// <summary>What the shop is called among the chapters.</summary>
     public const string ShopTitle = "Fix the shop";
@@ -12,61 +11,70 @@ internal sealed record CoursePart(string Title, string Introduction, IReadOnlyLi
     /// <summary>What the parts together are called next to the <see cref="Tour"/>.</summary>
     public const string CourseTitle = "The full course";
 
+    private const string OnCall = "18-on-call.ipynb";
+
     /// <summary>Gets the short way in. It comes before the parts, which don't require it.</summary>
     public static CoursePart Tour { get; } =
-        new("One evening", "See the main ideas on one page. The full course doesn't depend on it.", ["tour.ipynb"])
-        {
-            IsBrief = true,
-        };
+        new("One evening", [new("tour.ipynb", "Meet the main ideas in one sitting")]);
 
     /// <summary>Gets the parts in reading order.</summary>
     public static IReadOnlyList<CoursePart> All { get; } =
     [
         new(
             "Part 1: The fundamentals",
-            "Read each chapter up to “Going deeper”, and then take a shift on call.",
             [
-                "00-start-here.ipynb",
-                "01-fallacies.ipynb",
-                "02-cap.ipynb",
-                "03-pacelc.ipynb",
-                "04-consistency-models.ipynb",
-                "08-failure-modes.ipynb",
-                "10-partitioning.ipynb",
-                "18-on-call.ipynb",
+                new("00-start-here.ipynb", "Let a search find your design's bug"),
+                new("01-fallacies.ipynb", "Retry a payment without charging twice"),
+                new("02-cap.ipynb", "Choose between a stale answer and an error"),
+                new("03-pacelc.ipynb", "Decide who waits for a fresh read"),
+                new("04-consistency-models.ipynb", "Keep a user's edit from vanishing"),
+                new("05-clocks.ipynb", "Order events without trusting clocks") { IsOptional = true },
+                new("06-replication.ipynb", "Fail over without losing writes") { IsOptional = true },
+                new("07-consensus.ipynb", "Elect a leader, and build a safe lock") { IsOptional = true },
+                new("08-failure-modes.ipynb", "Stop one slow service from spreading"),
+                new("09-byzantine.ipynb", "Cope with a node that lies") { IsOptional = true },
+                new("10-partitioning.ipynb", "Pick a partition key, and add servers") { AlsoLeadsTo = OnCall },
+                new("11-reconciliation.ipynb", "Merge edits that were made apart") { IsOptional = true },
             ]),
         new(
             "Part 2: Services",
-            "Apply the fundamentals to your own services. This part builds only on chapters 00, 01 and 08.",
             [
-                "12-messages.ipynb",
-                "13-staying-up.ipynb",
-                "15-caches.ipynb",
-                "16-transactions.ipynb",
-                "14-observability.ipynb",
+                new("12-messages.ipynb", "Process every message exactly once"),
+                new("13-staying-up.ipynb", "Set timeouts, retries and fallbacks"),
+                new("14-observability.ipynb", "Trace an incident to its cause"),
+                new("15-caches.ipynb", "Keep a cache fresh, and survive a cold one"),
+                new("16-transactions.ipynb", "Stop the races that a transaction allows"),
             ])
         {
             EndsInShop = true,
         },
         new(
-            "Part 3: Depth",
-            "See how replicated databases work inside, and finish with a design of your own.",
+            "Part 3: Practice",
             [
-                "05-clocks.ipynb",
-                "06-replication.ipynb",
-                "07-consensus.ipynb",
-                "09-byzantine.ipynb",
-                "11-reconciliation.ipynb",
-                "17-design.ipynb",
-            ])
-        {
-            IsBrief = true,
-        },
+                new("17-design.ipynb", "Design and test a system of your own") { IsOptional = true },
+                new(OnCall, "Solve three incidents from their logs"),
+            ]),
     ];
+
+    /// <summary>Gets the file names of its notebooks.</summary>
+    public IReadOnlyList<string> Chapters { get; } = [.. Entries.Select(entry => entry.File)];
 
     /// <summary>Gets a value indicating whether the shop follows its last chapter.</summary>
     public bool EndsInShop { get; init; }
 
-    /// <inheritdoc cref="PageGroup.IsBrief"/>
-    public bool IsBrief { get; init; }
+    /// <summary>Finds the tour or a chapter by its notebook's file name. Returns null for any other notebook.</summary>
+    public static CourseChapter? Find(string file) =>
+        All.Prepend(Tour).SelectMany(part => part.Entries).FirstOrDefault(entry => entry.File == file);
+}
+
+/// <summary>A chapter's place in the course.</summary>
+/// <param name="File">The file name of its notebook.</param>
+/// <param name="Outcome">What its reader will be able to do.</param>
+internal sealed record CourseChapter(string File, string Outcome)
+{
+    /// <summary>Gets a value indicating whether Next and Continue skip it, unless they start from such a chapter.</summary>
+    public bool IsOptional { get; init; }
+
+    /// <summary>Gets a later chapter that its reader is ready for, or null.</summary>
+    public string? AlsoLeadsTo { get; init; }
 }

@@ -73,10 +73,10 @@ internal sealed class IndexPage(BookPlan plan, IReadOnlyDictionary<PlannedPage, 
         var anchor = startsChapters ? "chapters" : MarkdownHtml.SlugOf(group.Title);
         var introduction = group.Introduction is null ? string.Empty : $"<p>{group.Introduction}</p>\n";
         var entries = group.Pages
-            .Select(page => page.Role == PageRole.Shop ? ShopEntry(page) : Entry(page, group.IsBrief));
+            .Select(page => page.Role == PageRole.Shop ? ShopEntry(page) : Entry(page, isBrief: true));
         return $"""
             <h2 id="{anchor}">{group.Title}</h2>
-            {introduction}<ol class="chapters{(group.IsBrief ? " brief" : "")}">
+            {introduction}<ol class="chapters brief">
             {string.Concat(entries)}</ol>
 
             """;

@@ -15,7 +15,6 @@ internal static class ReadingOrder
         {
             Introduction = "Write a whole node, one stage at a time, "
                 + "while a tester attacks it with crashes and partitions.",
-            IsBrief = true,
         };
         PageGroup[] groups = parts.Count == 0
             ? [new("Chapters", notebooks), challenges]
@@ -37,7 +36,7 @@ internal static class ReadingOrder
         var pages = part.Chapters.SelectMany(name => chapters[name]).ToList();
         if (part.EndsInShop && pages.Count > 0 && plan.Shop is { } shop)
             pages.Add(new PlannedPage(shop.Source, shop.File, PageRole.Shop, CoursePart.ShopTitle));
-        return new PageGroup(part.Title, pages) { Introduction = part.Introduction, IsBrief = part.IsBrief };
+        return new PageGroup(part.Title, pages);
     }
 
     private static bool HasPages(PageGroup group) => group.Pages.Count > 0;
@@ -55,9 +54,6 @@ internal sealed record PageGroup(string Title, IReadOnlyList<PlannedPage> Pages)
 {
     /// <summary>Gets what the front page says below the heading, if anything.</summary>
     public string? Introduction { get; init; }
-
-    /// <summary>Gets a value indicating whether the front page lists these pages without their teasers.</summary>
-    public bool IsBrief { get; init; }
 
     /// <summary>Gets a value indicating whether these pages are outside the course.</summary>
     public bool IsDetour { get; init; }

@@ -10,6 +10,7 @@ import { readReviewData, renderIfChanged } from "../ui";
 
 interface Chapter {
   page: string;
+  isOptional: boolean;
   link: HTMLAnchorElement;
   /** The IDs of the core path's exercises, and of those under "Going deeper". */
   core: string[];
@@ -34,7 +35,8 @@ export function showFrontPageProgress(store: Store): void {
     const core = item.dataset.exercises!.split(" ").filter((id) => id && !optional.includes(id));
     const earlierTicks = item.dataset.earlierTicks?.split(",").map((set) => set.split(" ")) ?? [];
     const anchors = item.dataset.anchors?.split(" ") ?? [];
-    return { page: pageOf(store.root, link.pathname), link, core, optional, earlierTicks, anchors, status };
+    const isOptional = item.classList.contains("optional");
+    return { page: pageOf(store.root, link.pathname), isOptional, link, core, optional, earlierTicks, anchors, status };
   });
   const overview = element("p", { className: "reading-progress" });
   required(document, ".cover > p").after(overview);

@@ -10,11 +10,15 @@ export class Feats {
   /** The faults that "Show me" has picked, for as long as they stay in place. */
   #givenAway: string | undefined;
 
+  /** Whether the result on show wins or fixes the round, even if that was given away. */
+  isAchieved = false;
+
   /** Call it after each change. Returns a feat once, when the result begins to achieve it. */
   follow(moves: Moves): Feat | undefined {
     if (!moves.isCurrent) return undefined;
     const previous = this.#current;
     this.#current = this.#featOf(moves);
+    this.isAchieved = moves.isWon || this.#current === "fixed";
     return this.#current === previous ? undefined : this.#current;
   }
 

@@ -107,6 +107,10 @@ input:not([type=range]) { flex: none; width: 1.15em; height: 1.15em; }
 .earlier { position: absolute; top: -0.9em; left: 0.9em; margin: 0; padding: 0 0.6em; border-radius: 99px; }
 .earlier { font-size: 0.8em; font-weight: 600; line-height: 1.25; color: var(--win); background: var(--win-ground); }
 .earlier:empty { display: none; }
+/* So does this. */
+.next-round { position: absolute; right: 0.9em; bottom: -1.55em; font-size: 0.95em; font-weight: 650; }
+.next-round { color: var(--paper); background: var(--win); border-color: var(--win); }
+.next-round::after { content: " ↓" / ""; }
 .announcement { width: 1px; height: 1px; margin: -1px 0 0; overflow: hidden; clip-path: inset(50%); }
 .goal b { color: var(--task); }
 .verdict { flex: none; width: 6em; font-weight: 600; color: var(--quiet); text-align: right; white-space: nowrap; }
