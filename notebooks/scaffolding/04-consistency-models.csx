@@ -67,6 +67,13 @@ List<string> ListStruck(Simulation sim)
     return [.. sim.Faults.Schedule.Faults.SelectMany(each => StruckBy(each.Fault)).Distinct()];
 }
 
+bool ReadsPrimaryNeedlessly(Simulation sim)
+{
+    var messages = sim.Trace.Events.Select(each => each.Message).OfType<Message>().ToList();
+    var hasStaleAnswer = messages.Any(m => m is { From: "Replica", Body: Copy { Value: "Elm St" } });
+    return !hasStaleAnswer && messages.Any(m => m is { To: "Primary", Body: Read });
+}
+
 void VisitProfile(Simulation sim, Func<Client, Task<string>> visit)
 {
     var showsSaved = AddDatabases(sim, ["Replica"], (primary, copy) =>
@@ -79,6 +86,8 @@ void VisitProfile(Simulation sim, Func<Client, Task<string>> visit)
     bool AreOnlyCopiesStruck() => sim.Faults.Schedule.Faults
         .All(each => each.Fault is { Nodes: ["Primary"], Others: ["Replica"] });
     sim.Eventually("Ann sees her new address", () => showsSaved(ann) || !AreOnlyCopiesStruck());
+    sim.Eventually("an up-to-date replica spares the primary the reload",
+        () => HasFault(sim) || !ReadsPrimaryNeedlessly(sim));
     sim.RunFor(2.Minutes);
 }
 

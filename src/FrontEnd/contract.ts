@@ -68,6 +68,8 @@ export interface PageData {
   cells: CellData[];
   /** The cells are exactly those of one of the course's chapters, so they may run before the reader asks. */
   isCourseCode?: boolean;
+  /** The address of each game's recorded moves, by its cell's key. See live/recordings.ts. */
+  recordings?: Record<string, string>;
 }
 
 export interface CellData {

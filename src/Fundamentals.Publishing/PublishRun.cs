@@ -1,3 +1,4 @@
+using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Executing;
 using Fundamentals.Cli.Running;
 using Fundamentals.Notebooks.Documents;
@@ -52,7 +53,7 @@ internal sealed class PublishRun(string folder, Artist artist, IRunReport report
                 if (HasChanged(execution.Document))
                     failure = $"{execution.Name} was changed while it ran, and stays as it is now. Publish it again.";
                 else
-                    note = Write(execution.Document, document, published);
+                    note = Write(execution, document, published);
             }
             catch (PictureException e)
             {
@@ -77,9 +78,11 @@ internal sealed class PublishRun(string folder, Artist artist, IRunReport report
         }
     }
 
-    private static string Write(NotebookDocument before, NotebookDocument after, PublishedNotebook published)
+    private static string Write(Execution execution, NotebookDocument after, PublishedNotebook published)
     {
-        var isSame = after.ToJson() == before.ToJson();
+        if (execution.Recordings is { } recordings)
+            new Recordings(after.Path).Write(recordings);
+        var isSame = after.ToJson() == execution.Document.ToJson();
         if (!isSame)
             Scaffolding.WithImports(after).Save(after.Path);
         var pictures = $"{published.Drawn} of {published.Pictures} pictures drawn, {new FileInfo(after.Path).Length / 1000.0:N0} kB";

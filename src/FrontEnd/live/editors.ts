@@ -8,6 +8,14 @@ import { createScheduler, languageOf } from "./language";
 import type { Notebook } from "./notebook";
 import type { QueryScheduler } from "./query-scheduler";
 
+interface OpenOptions {
+  /** Where to put the cursor, in characters from the start. */
+  at?: number;
+  focus?: boolean;
+  /** Whether to bring the cursor into view. */
+  scrolls?: boolean;
+}
+
 export class Editors {
   readonly #notebook: Notebook;
   readonly #scheduler: QueryScheduler;
@@ -21,8 +29,7 @@ export class Editors {
     notebook.on("remove", (cell) => this.#close(cell));
   }
 
-  /** Opens the cell's editor, and optionally focuses it or puts the cursor `at` characters from the start. */
-  async open(cell: LiveCell, { at, focus }: { at?: number; focus?: boolean } = {}): Promise<void> {
+  async open(cell: LiveCell, { at, focus, scrolls }: OpenOptions = {}): Promise<void> {
     openAround(cell.codeBlock);
     const { CellEditor } = await import("../editor/main");
     const editor = this.#editors.get(cell) ?? new CellEditor({
@@ -34,12 +41,12 @@ export class Editors {
     showEditor(cell, true);
     if (at !== undefined) editor.moveCursor(at);
     if (focus) editor.focus();
+    if (scrolls) editor.scrollToCursor();
   }
 
   /** Opens and focuses the cell's editor, and scrolls to where the reader left the cursor. */
   async reveal(cell: LiveCell): Promise<void> {
-    await this.open(cell, { focus: true });
-    this.#editors.get(cell)?.scrollToCursor();
+    await this.open(cell, { focus: true, scrolls: true });
   }
 
   #close(cell: LiveCell): void {

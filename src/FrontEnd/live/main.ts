@@ -1,4 +1,6 @@
 // Makes the cells of a page editable and runnable.
+import { Episode } from "../episode/main";
+import { isPlaying } from "../page/playing";
 import { isPresenting } from "../page/presenting";
 import { readWorkData } from "../saved-work/ui";
 import { linkStagesToNode } from "./challenge";
@@ -9,11 +11,12 @@ import { Notebook, readPageData } from "./notebook";
 import { Offline } from "./offline";
 import { connectPanels } from "./panels";
 import { linkPromptsToCode } from "./prompts";
+import { Recordings } from "./recordings";
 import { Runner } from "./runner";
 import { loadProgress, restoreWork, saveProgress, session } from "./saving";
 import { markStaleOutputs } from "./staleness";
 import { VerdictScrolling } from "./verdict-scrolling";
-import { prepareControls } from "./warm-up";
+import { prepareControls, upcomingInText } from "./warm-up";
 
 const offline = new Offline(readPageData());
 offline.start();
@@ -28,6 +31,7 @@ const notebook = new Notebook(readPageData(), engine);
 offline.saveAfterFirstResult(notebook);
 const runner = new Runner(notebook, () => offline.isDraft);
 const editors = new Editors(notebook);
+const recordings = new Recordings(notebook);
 const work = readWorkData()!;
 
 addRunControls(notebook, runner, new VerdictScrolling(notebook, work.exercises));
@@ -35,10 +39,11 @@ linkStagesToNode(work, notebook, editors, runner);
 // The presenter view shows a prompt with its code by itself.
 if (!isPresenting) linkPromptsToCode(notebook, editors);
 markStaleOutputs(notebook);
-connectPanels(notebook, runner, session);
+connectPanels(notebook, runner, session, recordings);
 // From now on, book.js leaves the arrow keys alone, because turning the page would lose what the reader has run.
 for (const result of ["cellresult", "controlresult"]) {
   document.addEventListener(result, () => { document.documentElement.dataset.live = "running"; }, { once: true });
 }
 await restoreWork(notebook, editors, runner);
-prepareControls(notebook, runner);
+const episode = isPlaying && new Episode({ notebook, runner, editors, session }, (cell) => void recordings.load(cell));
+prepareControls(notebook, runner, () => episode ? episode.upcoming : upcomingInText(notebook));

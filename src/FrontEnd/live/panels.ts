@@ -4,12 +4,14 @@ import type { Round } from "../saved-work/data/rounds";
 import type { Session } from "../saved-work/live/session";
 import type { ControlPanel } from "../shared/controls/panel";
 import type { LiveCell } from "./cell";
+import { nextRoundAfter } from "./next-round";
 import type { Notebook } from "./notebook";
+import type { Recordings } from "./recordings";
 import type { Runner } from "./runner";
 
 export const panelsOf = (cell: LiveCell): Element[] => [...cell.root.querySelectorAll(":scope > .outputs > control-panel")];
 
-export function connectPanels(notebook: Notebook, runner: Runner, session: Session): void {
+export function connectPanels(notebook: Notebook, runner: Runner, session: Session, recordings: Recordings): void {
   const cellOf = (panel: Element): LiveCell | undefined => notebook.cells.find((cell) => panelsOf(cell).includes(panel));
   const roundOf = (panel: Element): Round | undefined => {
     const cell = cellOf(panel);
@@ -21,8 +23,12 @@ export function connectPanels(notebook: Notebook, runner: Runner, session: Sessi
     canMove: (panel) => cellOf(panel) !== undefined,
     async move(panel, read) {
       const cell = cellOf(panel)!;
-      const innerHTML = await runner.move(cell, panelsOf(cell).indexOf(panel), read);
+      const innerHTML = await recordings.find(cell, read) ?? await runner.move(cell, panelsOf(cell).indexOf(panel), read);
       return element("template", { innerHTML }).content.firstElementChild as HTMLElement;
+    },
+    nextRound(panel) {
+      const cell = cellOf(panel);
+      return cell && nextRoundAfter(cell, notebook);
     },
     stop: () => runner.stop(),
     adopt: (panel) => window.book.adopt(panel),
@@ -35,6 +41,10 @@ export function connectPanels(notebook: Notebook, runner: Runner, session: Sessi
       const round = roundOf(panel);
       if (round) session.store.rounds.add([{ ...round, feat }]);
     },
+  });
+  // A page's first load stays small, and a recording still arrives before the click.
+  notebook.forEachCell((cell) => {
+    for (const sign of ["pointerenter", "focusin"]) cell.root.addEventListener(sign, () => void recordings.load(cell));
   });
   session.onRefresh(() => {
     for (const panel of notebook.cells.flatMap(panelsOf)) (panel as ControlPanel).updateTick();

@@ -45,7 +45,8 @@ function updateNotice(notebook: Notebook, cell: LiveCell): void {
   cell.root.querySelector(":scope > .stale-notice")?.remove();
   if (!isStale) return;
   // After a reload, a round that the reader has fixed is waiting to be played, and nothing is wrong with it.
-  const isFixedRound = notebook.showsOriginal(cell) && panelsOf(cell).some((panel) => (panel as ControlPanel).wasFixed);
+  const wasFixed = panelsOf(cell).some((panel) => (panel as ControlPanel).hasEarned("fixed"));
+  const isFixedRound = notebook.showsOriginal(cell) && wasFixed;
   const [heading, advice] = isFixedRound ? EDIT_IS_KEPT : OUT_OF_DATE;
   outputs?.before(element("p", { className: "stale-notice" }, element("strong", {}, heading), ` ${advice}`));
 }

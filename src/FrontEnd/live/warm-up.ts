@@ -13,7 +13,8 @@ const FIRST_DELAY_MS = 1000;
 /** The next controls are always prepared, and others when they are this many screens away. */
 const SCREENS_AHEAD = 4;
 
-export function prepareControls(notebook: Notebook, runner: Runner): void {
+/** @param upcoming Lists the cells whose controls the reader will use next. */
+export function prepareControls(notebook: Notebook, runner: Runner, upcoming: () => LiveCell[]): void {
   const savesData = (navigator as { connection?: { saveData?: boolean } }).connection?.saveData
     ?? matchMedia("(prefers-reduced-data: reduce)").matches;
   // Only the course's own code may run unasked. See SECURITY.md.
@@ -24,7 +25,7 @@ export function prepareControls(notebook: Notebook, runner: Runner): void {
   for (const use of ["input", "cellresult", "controlresult"]) document.addEventListener(use, () => { usedAt = performance.now(); }, true);
   const step = async (): Promise<boolean> => {
     if (document.hidden || performance.now() - usedAt < QUIET_MS) return false;
-    for (const cell of upcoming(notebook)) if (await runner.prepare(cell)) return true;
+    for (const cell of upcoming()) if (await runner.prepare(cell)) return true;
     return false;
   };
   const work = async (): Promise<void> => {
@@ -43,7 +44,7 @@ export function prepareControls(notebook: Notebook, runner: Runner): void {
 
 const hasControls = (cell: LiveCell): boolean => panelsOf(cell).length > 0;
 
-function upcoming(notebook: Notebook): LiveCell[] {
+export function upcomingInText(notebook: Notebook): LiveCell[] {
   const unread = notebook.cells.filter((cell) =>
     hasControls(cell) && !cell.root.closest("details:not([open])") && placeOf(cell).bottom >= 0);
   // The reader may move those in view at any moment.

@@ -1,5 +1,6 @@
 // Features of every page, including pages opened from disk.
 import "../saved-work/page/main";
+import { required } from "../dom";
 import { addReview } from "../review/main";
 import { plotlyFrom } from "./charts/library";
 import { addPhoneCharts } from "./charts/setup";
@@ -8,6 +9,7 @@ import { addFolds } from "./folds";
 import { addDefinitions } from "./glossary/setup";
 import { followHeaderHeight } from "./header";
 import { followLinks } from "./link-target";
+import { addPlayLink, isPlaying } from "./playing";
 import { addPresentLink, isPresenting, loadPresenterView } from "./presenting";
 import { addQuestions } from "./questions";
 import { loadScript } from "./scripts";
@@ -18,10 +20,12 @@ import "../shared/diagram/main";
 import "./exercise-help";
 import "./guesses/main";
 
-if (isPresenting) {
-  void loadPresenterView();
-} else {
+// This keeps each chart from being drawn before its screen or step.
+if (isPlaying || isPresenting) required(document, "article").classList.add("offstage");
+if (isPresenting && !isPlaying) void loadPresenterView();
+if (!isPresenting && !isPlaying) {
   addPresentLink();
+  addPlayLink();
   addSearch();
   addQuestions();
   addReview();

@@ -16,8 +16,6 @@ export function addPresentLink(): void {
 }
 
 export async function loadPresenterView(): Promise<void> {
-  // This keeps each chart from being drawn before its step.
-  required(document, "article").classList.add("offstage");
   const styles = element("link", { rel: "stylesheet", href: bookUrl("assets/present.css") });
   try {
     await new Promise((onload, onerror) => document.head.append(Object.assign(styles, { onload, onerror })));

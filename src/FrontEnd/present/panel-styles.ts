@@ -6,7 +6,7 @@ export const PANEL_STYLES = new CSSStyleSheet();
 PANEL_STYLES.replaceSync(`
 .inputs { margin-bottom: 2px; padding: 2px 10px; line-height: 1.2; }
 button { min-height: 1.55em; }
-.earlier { display: none; }
+.earlier, .next-round { display: none; }
 .static { margin: 0; font-size: 14px; }
 .lesson:not(:empty) { margin: 0; padding: 2px 10px; font-size: 21px; line-height: 1.2; }
 :host(.crowded) .lesson { position: absolute; top: 100%; }

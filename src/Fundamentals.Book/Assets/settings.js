@@ -30,6 +30,11 @@
     if (page.view === "presenter") page.predict = "on";
   }
 
+  // The chapter's games, one per screen. See FrontEnd/episode.
+  if ("playable" in document.currentScript.dataset && location.protocol !== "file:") {
+    page.episode = new URLSearchParams(location.search).has("play") ? "playing" : "offered";
+  }
+
   window.changeSetting = (name, value) => {
     page[name] = value;
     if (page.view === "presenter" || read().version > version) return;

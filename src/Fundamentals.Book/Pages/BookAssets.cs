@@ -26,7 +26,7 @@ internal static class BookAssets
     ];
 
     private static readonly string[] LiveScripts =
-        ["cells.js", "editor.js", "playground.js", "playground.css"];
+        ["cells.js", "editor.js", "episode.css", "playground.js", "playground.css"];
 
     /// <summary>Writes all but the engine, mostly to the book's folder <c>assets</c>.</summary>
     /// <returns>The stylesheets and scripts that pages load, as paths within the book.</returns>

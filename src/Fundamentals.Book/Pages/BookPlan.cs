@@ -1,4 +1,5 @@
 using System.Collections.Immutable;
+using Fundamentals.Book.Episodes;
 using Fundamentals.Book.Review;
 
 namespace Fundamentals.Book.Pages;
@@ -40,6 +41,9 @@ internal sealed record PlannedPage(string Notebook, string File, PageRole Role, 
     /// <summary>Gets its questions, takeaways and code review checks.</summary>
     public ChapterRecap Recap { get; init; } = ChapterRecap.None;
 
+    /// <summary>Gets its games as an episode, or null.</summary>
+    public Episode? Episode { get; init; }
+
     /// <summary>Gets a value indicating whether it's a challenge or a challenge's solutions.</summary>
     public bool BelongsToChallenge => File.StartsWith(ChallengesFolder, StringComparison.Ordinal);
 
@@ -59,6 +63,9 @@ internal sealed record PlannedPage(string Notebook, string File, PageRole Role, 
 
     /// <summary>Gets the title with the number before it, since texts speak of "chapter 02".</summary>
     public string NumberedTitle => Number is null ? Title : $"{Number} · {Title}";
+
+    /// <summary>Gets the script with one of its cells' <see cref="Recordings"/>, as a path within the book.</summary>
+    public string RecordingFile(string cell) => $"assets/recordings/{Path.ChangeExtension(File, null)}/{cell}.js";
 }
 
 /// <summary>Which notebooks become which pages, and where.</summary>
@@ -117,6 +124,9 @@ internal sealed record BookPlan(string OutputFolder, string? RepositoryRoot, Imm
     /// <summary>Finds the page of a notebook, or null.</summary>
     /// <param name="notebook">The notebook's full path.</param>
     public PlannedPage? PageOf(string notebook) => Pages.FirstOrDefault(page => page.Notebook == notebook);
+
+    /// <summary>Says whether a page can be played as an episode, which takes a live book.</summary>
+    public bool HasEpisode(PlannedPage page) => Engine is not null && page.Episode is not null;
 
     /// <summary>Says whether a notebook becomes this page, also on a file system that ignores case.</summary>
     public bool HasNotebookAt(string file) =>

@@ -46,6 +46,12 @@ internal sealed class BookWriter(BookPlan plan, RenderCache cache) : IDisposable
             ? new ChapterPage(plan with { Engine = null }, page, run with { Document = saved })
             : new ChapterPage(plan, page, run);
         var rendered = await chapter.RenderAsync(_highlighter, cache);
+        if (plan.Engine is not null && CourseCode.RecordingsOf(run.Document, plan.CourseNotebooks) is { } recordings)
+        {
+            foreach (var cell in recordings.Cells)
+                Write(page.RecordingFile(cell), recordings.ToScript(cell));
+        }
+
         // Readers are waiting for the chapters, and source files are slow to highlight.
         if (plan.IsEngineBuilding)
             _postponedSources.AddRange(rendered.Sources);

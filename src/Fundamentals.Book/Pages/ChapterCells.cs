@@ -22,6 +22,9 @@ internal sealed class ChapterCells(bool foldsAnswers = true)
     private bool _isInFold;
     private Explanation? _explanation;
 
+    /// <summary>Gets the HTML that ends the core path, above "Going deeper".</summary>
+    public string WayOn { get; init; } = string.Empty;
+
     /// <summary>Says which explanation the next cell is part of, if any.</summary>
     public void Explain(Explanation? explanation)
     {
@@ -105,6 +108,8 @@ internal sealed class ChapterCells(bool foldsAnswers = true)
         if (part.Level is 0 or > GoingDeeper.Level + 1)
             return part.Html;
         EndFold();
+        if (GoingDeeper.StartsAt(part.Level, part.Slug))
+            _html.Append(WayOn);
         if (part.Level <= GoingDeeper.Level)
             _isGoingDeeper = foldsAnswers && GoingDeeper.StartsAt(part.Level, part.Slug);
         if (part.Level <= GoingDeeper.Level || !_isGoingDeeper)

@@ -1,5 +1,6 @@
 using System.Collections.Immutable;
 using System.Globalization;
+using Fundamentals.Book.Episodes;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 
@@ -36,7 +37,8 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
         foreach (var (source, file) in chapterHelp.Sources)
             links.Sources[source] = file;
         // Nobody is to look for the cell that failed.
-        var cells = new ChapterCells(foldsAnswers: run.Failure is null);
+        var navigation = new PageNavigation(plan);
+        var cells = new ChapterCells(foldsAnswers: run.Failure is null) { WayOn = navigation.RenderWayOn(page) };
         foreach (var (index, cell) in _document.Cells.Index())
         {
             var host = HostData.Of(cell, problems);
@@ -54,6 +56,9 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
             IsDetour = ReadingOrder.IsDetour(page, plan),
         };
 
+        var episode = plan.Engine is null || run.Failure is not null ? null : Episode.Of(_document, problems);
+        var episodeData = episode is null ? null : new EpisodeData(plan, page, markdown).ToHtml(episode);
+
         // With :has() instead of this class, Chromium restyles the whole chapter after each move of a control.
         var opensWithGame = _document.Cells.Any(cell => cell.HasTag(CodeCell.OutputFirstTag));
         var body = $"""
@@ -62,14 +67,15 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
             <main id="main">
             <article{(opensWithGame ? " class=\"opens-with-game\"" : "")}>
             {Number()}{FailureNotice()}{cells.ToHtml()}</article>
-            {new PageNavigation(plan).Render(page)}
+            {navigation.Render(page)}
             </main>
             </div>
-            {work.ToHtml()}
+            {work.ToHtml()}{episodeData}
             {(plan.Engine is not null ? Notebook() + PageData.Of(plan, page, _document, cache).ToHtml() : "")}
             """;
         var lead = ChapterSummary.Of(_document).Lead;
-        var framed = PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, AbilitiesWith(outputs), lead);
+        var abilities = AbilitiesWith(outputs) | (episode is null ? PageAbilities.None : PageAbilities.Episode);
+        var framed = PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, abilities, lead);
         return new RenderedPage(framed, links.Sources, [.. markdown.Problems, .. problems]);
 
         string Sanitize(string html) => cache.GetOrAdd(["sanitize", html], () => SafeHtml.Of(html));

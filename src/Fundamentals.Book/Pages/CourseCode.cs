@@ -1,3 +1,4 @@
+using Fundamentals.Notebooks.Dependencies;
 using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Book.Pages;
@@ -26,6 +27,17 @@ internal static class CourseCode
         {
             return false;
         }
+    }
+
+    /// <summary>Finds the course's recordings for a notebook, if they were published with exactly its code.</summary>
+    /// <inheritdoc cref="Matches"/>
+    public static Recordings? RecordingsOf(NotebookDocument notebook, string? courseNotebooks)
+    {
+        // Publishing writes both records, and this one knows the code that it belongs to.
+        var isPublished = MutationRecord.Read(notebook) is not null;
+        return isPublished && Matches(notebook, courseNotebooks)
+            ? new Recordings(Path.Combine(courseNotebooks!, Path.GetFileName(notebook.Path)))
+            : null;
     }
 
     private static IEnumerable<string> CodeOf(NotebookDocument notebook) =>

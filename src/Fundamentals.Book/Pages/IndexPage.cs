@@ -1,5 +1,4 @@
-using System.Globalization;
-using System.Text;
+using Fundamentals.Book.Episodes;
 
 namespace Fundamentals.Book.Pages;
 
@@ -21,7 +20,7 @@ internal sealed class IndexPage(BookPlan plan, IReadOnlyDictionary<PlannedPage, 
             <header class="cover">
             <h1>{PageFrame.BookTitle}</h1>
             <p>Break a distributed system on purpose, see what went wrong, and learn to prevent it in your own services. {(plan.Engine is null ? "Every chapter is a C# notebook." : "The C# runs in your browser.")}</p>
-            {WaysIn()}{SymptomRoute.Render(plan)}{picture}</header>
+            {StartButton()}{SymptomRoute.Render(plan)}{picture}</header>
             {groups}{new FrontPageLinks(plan, summaries).Render()}</main>
             """;
         var abilities = plan.HasPlayground ? PageAbilities.Playground : PageAbilities.None;
@@ -49,73 +48,26 @@ internal sealed class IndexPage(BookPlan plan, IReadOnlyDictionary<PlannedPage, 
         return summary.Exercises > 0 ? $"{reading} · {exercises}" : reading;
     }
 
-    private string WaysIn()
+    private string StartButton()
     {
-        var tour = plan.Chapters.FirstOrDefault(page => page.IsTour);
-        var links = new StringBuilder();
-        if (tour is not null)
-            links.Append(WayIn(tour, CoursePart.Tour.Title, "Take the tour"));
-        if (plan.Chapters.FirstOrDefault(page => !page.IsTour) is { } first)
+        if (plan.Chapters is not [var first, ..])
+            return string.Empty;
+        var read = plan.Address(BookPlan.IndexFile, first.File);
+        var (address, label, note) = first switch
         {
-            var start = first.Number is null ? "Start reading" : $"Start chapter {first.Number}";
-            links.Append(tour is null ? WayIn(first, start, note: "") : WayIn(first, CoursePart.CourseTitle, start));
-        }
-
-        return links.Length == 0 ? string.Empty : $"<div class=\"start\">\n{links}</div>\n";
+            _ when plan.HasEpisode(first) =>
+                (EpisodeData.AddressOf(plan, BookPlan.IndexFile, first), "Start playing", first.Episode!.Title),
+            { IsTour: true } => (read, "Take the tour", CoursePart.Tour.Title),
+            { Number: { } number } => (read, $"Start chapter {number}", ""),
+            _ => (read, "Start reading", ""),
+        };
+        return $"<div class=\"start\"><a href=\"{address}\"><strong>{label}</strong> {Html.Escape(note)}</a></div>\n";
     }
-
-    private string WayIn(PlannedPage page, string label, string note) =>
-        $"<a href=\"{plan.Address(BookPlan.IndexFile, page.File)}\"><strong>{label}</strong> {note}</a>\n";
 
     private string List(PageGroup group, int index)
     {
         var startsChapters = index == 0 && !group.Pages[0].BelongsToChallenge;
         var anchor = startsChapters ? "chapters" : MarkdownHtml.SlugOf(group.Title);
-        var introduction = group.Introduction is null ? string.Empty : $"<p>{group.Introduction}</p>\n";
-        var entries = group.Pages
-            .Select(page => page.Role == PageRole.Shop ? ShopEntry(page) : Entry(page, isBrief: true));
-        return $"""
-            <h2 id="{anchor}">{group.Title}</h2>
-            {introduction}<ol class="chapters brief">
-            {string.Concat(entries)}</ol>
-
-            """;
-    }
-
-    private static string StageTimes(ChapterSummary summary) =>
-        (summary.Stated is { } stated ? $"{stated.Reading} min for " : string.Empty) + Plural.Count(summary.Exercises, "stage");
-
-    private string ShopEntry(PlannedPage shop) => $"""
-        <li id="practice" data-exercises="">
-        <h3><a href="{plan.Address(BookPlan.IndexFile, shop.File)}">{shop.Title}</a></h3>
-        <p>Use what you've learned on a real ASP.NET Core service, on your own machine.</p>
-        <p class="notes">Support tickets with failing tests</p>
-        </li>
-
-        """;
-
-    private string Entry(PlannedPage page, bool isBrief)
-    {
-        var summary = summaries[page];
-        var notes = new StringBuilder();
-        notes.Append(page.Role == PageRole.Challenge ? StageTimes(summary) : Times(summary));
-        if (plan.Counterpart(page) is { } solution)
-            notes.Append(CultureInfo.InvariantCulture, $" · <a href=\"{plan.Address(BookPlan.IndexFile, solution.File)}\" aria-label=\"Solutions: {Html.Escape(page.Title)}\">solutions</a>");
-        if (failed.Contains(page))
-            notes.Append(" · <strong class=\"failed\">stopped at an error</strong>");
-        var number = page.Role == PageRole.Challenge ? summary.ExerciseIds.Split('.')[0] : page.Number;
-        var optional = summary.OptionalIds.Length > 0 ? $" data-optional=\"{summary.OptionalIds}\"" : "";
-        var sets = string.Join(',', summary.EarlierTicks.Select(set => string.Join(' ', set)));
-        var earlierTicks = sets.Length > 0 ? $" data-earlier-ticks=\"{sets}\"" : "";
-        var anchors = string.Join(' ', page.Sections.Select(MarkdownHtml.SlugOf));
-        var teaser = isBrief ? "" : $"<p>{Html.Escape(Shortened(summary.Lead))}</p>\n";
-        return $"""
-            <li data-anchors="{Html.Escape(anchors)}" data-exercises="{summary.ExerciseIds}"{optional}{earlierTicks}>
-            <span class="number">{number}</span>
-            <h3><a href="{plan.Address(BookPlan.IndexFile, page.File)}">{Html.Escape(page.Title)}</a></h3>
-            {teaser}<p class="notes">{notes}</p>
-            </li>
-
-            """;
+        return new CourseList(plan, summaries, failed).Render(group, anchor);
     }
 }

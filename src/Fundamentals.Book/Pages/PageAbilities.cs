@@ -24,4 +24,7 @@ internal enum PageAbilities
 
     /// <summary>It starts the service worker, although it runs nothing.</summary>
     Offline = 32,
+
+    /// <summary>It can be played as an episode.</summary>
+    Episode = 64,
 }

@@ -28,6 +28,9 @@ internal sealed record PageData(int Version, string Page, IReadOnlyList<CellData
     /// <summary>Gets a value indicating whether the cells are <see cref="CourseCode"/>.</summary>
     public bool IsCourseCode { get; init; }
 
+    /// <summary>Gets the address of each recording of moves, by its cell's key.</summary>
+    public IReadOnlyDictionary<string, string>? Recordings { get; init; }
+
     /// <summary>Analyzes a notebook.</summary>
     public static PageData Of(BookPlan plan, PlannedPage page, NotebookDocument notebook, RenderCache cache)
     {
@@ -43,6 +46,8 @@ internal sealed record PageData(int Version, string Page, IReadOnlyList<CellData
         return new PageData(ContractVersion, page.File, [.. cells])
         {
             IsCourseCode = CourseCode.Matches(notebook, plan.CourseNotebooks),
+            Recordings = CourseCode.RecordingsOf(notebook, plan.CourseNotebooks)?.Cells
+                .ToDictionary(cell => cell, cell => plan.Address(page.File, page.RecordingFile(cell))),
         };
     }
 

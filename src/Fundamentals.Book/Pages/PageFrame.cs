@@ -48,7 +48,7 @@ internal static class PageFrame
             <script nonce="{nonce}" src="{root}assets/settings.js"{SettingsFlags(abilities)}></script>
             {Definitions(plan, file, root, nonce)}<script nonce="{nonce}" defer src="{root}assets/book.js"></script>
             <script nonce="{nonce}" defer src="{root}assets/page.js"></script>{(abilities.HasFlag(PageAbilities.Charts) ? Charts(root, nonce) : string.Empty)}
-            {PlaygroundAssets(abilities, root, nonce)}</head>
+            {PlaygroundAssets(abilities, root, nonce)}{EpisodeStyles(abilities, root)}</head>
             <body>
             <a class="skip" href="#main">Skip to content</a>
             <header class="bar">
@@ -63,7 +63,13 @@ internal static class PageFrame
 
     private static string SettingsFlags(PageAbilities abilities) =>
         (abilities.HasFlag(PageAbilities.Present) ? " data-presentable" : string.Empty)
+        + (abilities.HasFlag(PageAbilities.Episode) ? " data-playable" : string.Empty)
         + (abilities.HasFlag(PageAbilities.Live) ? " data-live" : string.Empty);
+
+    private static string EpisodeStyles(PageAbilities abilities, string root) =>
+        abilities.HasFlag(PageAbilities.Episode)
+            ? $"<link rel=\"stylesheet\" href=\"{root}assets/episode.css\">\n"
+            : string.Empty;
 
     private static string PlaygroundLink(BookPlan plan, string file) => plan.HasPlayground
         ? $"<a class=\"play\" href=\"{plan.Address(file, PlaygroundPage.File)}\">Playground</a>\n"

@@ -17,6 +17,7 @@ internal sealed class PageNavigation(BookPlan plan)
             links.Append(Link(page, before, "previous", before.IsTour ? back : $"{back} {NounFor(before)}"));
         if (after is not null)
             links.Append(Link(page, after, "next", page.IsTour ? CoursePart.CourseTitle : $"Next {NounFor(after)}"));
+        links.Append(OtherWaysOn(page, after));
         if (page.Role != PageRole.Solution && plan.Counterpart(page) is { } solution)
             links.Append(Link(page, solution, "other", "Solutions"));
         if (page.Recap.Questions.Count > 0 && ReviewPage.IsIn(plan))
@@ -25,6 +26,19 @@ internal sealed class PageNavigation(BookPlan plan)
             <nav class="pager" aria-label="Other pages">
             {links}<a class="other" href="{plan.Address(page.File, BookPlan.IndexFile)}"><span>Contents</span>All chapters</a>
             </nav>
+            """;
+    }
+
+    /// <summary>Renders where to go after a chapter's core path, or nothing for a page outside the course.</summary>
+    public string RenderWayOn(PlannedPage page)
+    {
+        if (page.InCourse is null || Neighbours(page).After is not { } after)
+            return string.Empty;
+        return $"""
+            <nav class="way-on" aria-label="After the core path">
+            {Link(page, after, "onward", $"You've reached the end of the core path. Next {NounFor(after)}")}
+            {OtherWaysOn(page, after)}</nav>
+
             """;
     }
 
@@ -66,10 +80,25 @@ internal sealed class PageNavigation(BookPlan plan)
         {
             PageRole.Lab => plan.Labs,
             PageRole.Extra => plan.Extras,
-            _ => [.. ReadingOrder.PagesOf(plan).Where(listed => listed.Role != PageRole.Solution)],
+            _ => [.. ReadingOrder.PagesOf(plan).Where(IsOnTheWay)],
         };
         var at = pages.IndexOf(page);
         return (at > 0 ? pages[at - 1] : null, at + 1 < pages.Length ? pages[at + 1] : null);
+
+        bool IsOnTheWay(PlannedPage other) => other.Role != PageRole.Solution && (page.IsOptional || !other.IsOptional);
+    }
+
+    private string OtherWaysOn(PlannedPage page, PlannedPage? after)
+    {
+        if (page.InCourse is not { } chapter)
+            return string.Empty;
+        var links = new StringBuilder();
+        if (plan.Chapters.FirstOrDefault(other => Path.GetFileName(other.Notebook) == chapter.AlsoLeadsTo) is { } ready)
+            links.Append(Link(page, ready, "other", "You're also ready for"));
+        var following = plan.Chapters.ElementAtOrDefault(plan.Chapters.IndexOf(page) + 1);
+        if (following is { IsOptional: true } && following != after)
+            links.Append(Link(page, following, "other", "Optional"));
+        return links.ToString();
     }
 
     private string Link(PlannedPage from, PlannedPage to, string kind, string label) =>

@@ -39,7 +39,8 @@ internal static class Sidebar
         {
             var current = page.File == file ? " aria-current=\"page\"" : string.Empty;
             var address = plan.Address(file, page.File);
-            return $"<li><a href=\"{address}\"{current}>{Html.Escape(page.NumberedTitle)}</a></li>\n";
+            var optional = page.IsOptional ? " <small>optional</small>" : string.Empty;
+            return $"<li><a href=\"{address}\"{current}>{Html.Escape(page.NumberedTitle)}{optional}</a></li>\n";
         }
     }
 }

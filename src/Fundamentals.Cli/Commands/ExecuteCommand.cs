@@ -3,6 +3,7 @@ using System.Diagnostics;
 using System.Text.Json;
 using System.Threading.Channels;
 using Fundamentals.Cli.Executing;
+using Fundamentals.Cli.Recording;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Workspaces;
 using Fundamentals.Exercises;
@@ -39,14 +40,17 @@ internal static class ExecuteCommand
         {
             var order = JsonSerializer.Deserialize<WorkerOrder>(line)!;
             Environment.SetEnvironmentVariable(ProgressFile.FolderVariable, Path.GetDirectoryName(order.Result));
+            var moves = new MoveRecorder();
             var options = new NotebookRunOptions
             {
                 Progress = progress => output.WriteLine(ProgressLine.Of(progress)),
                 RecordsMutations = order.RecordsMutations,
                 PrefersFile = IsWorkspaceLibrary,
+                AfterCell = order.RecordsMoves ? moves.RecordAsync : null,
             };
             var run = await NotebookRunner.RunAsync(NotebookDocument.Load(order.Notebook), options, cancellationToken);
             run.Document.Save(order.Result);
+            await File.WriteAllTextAsync(order.Moves, JsonSerializer.Serialize(moves.Recordings), cancellationToken);
             var failure = run.Failure?.Describe(DisplayPath.Of(order.Notebook, folder));
             var lastLine = WorkerOrder.EndMark + JsonSerializer.Serialize(failure);
             await output.WriteLineAsync(lastLine, CancellationToken.None);

@@ -1,6 +1,7 @@
 using System.Diagnostics;
 using System.Globalization;
 using System.Text.Json;
+using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Commands;
 using Fundamentals.Cli.Running;
 using Fundamentals.Notebooks.Documents;
@@ -34,12 +35,18 @@ internal sealed class NotebookWorker(string folder, Predicate<NotebookDocument>?
         var result = Path.Combine(_scratch.CreateSubdirectory((++_count).ToString(CultureInfo.InvariantCulture)).FullName, "result.ipynb");
         if (_process is null or { HasExited: true })
             Start();
-        var order = new WorkerOrder(document.Path, result, recordsMutations?.Invoke(document) == true);
+        var order = new WorkerOrder(document.Path, result, recordsMutations?.Invoke(document) == true, HasRecordings(document));
         await _process!.StandardInput.WriteLineAsync(JsonSerializer.Serialize(order));
         await _process.StandardInput.FlushAsync(cancellationToken);
         var failure = await FailureAsync(name, progress, cancellationToken);
-        var executed = failure is null ? NotebookDocument.Parse(await File.ReadAllTextAsync(result, cancellationToken), document.Path) : null;
-        return new Execution(name, document, executed, failure, Stopwatch.GetElapsedTime(started));
+        if (failure is not null)
+            return new Execution(name, document, Executed: null, failure, Stopwatch.GetElapsedTime(started));
+        var executed = NotebookDocument.Parse(await File.ReadAllTextAsync(result, cancellationToken), document.Path);
+        var moves = await File.ReadAllTextAsync(order.Moves, cancellationToken);
+        return new Execution(name, document, executed, Failure: null, Stopwatch.GetElapsedTime(started))
+        {
+            Recordings = order.RecordsMoves ? JsonSerializer.Deserialize<Dictionary<string, string>>(moves) : null,
+        };
     }
 
     /// <summary>Ends the process, whatever it does, and removes what it wrote.</summary>
@@ -47,6 +54,14 @@ internal sealed class NotebookWorker(string folder, Predicate<NotebookDocument>?
     {
         await EndAsync();
         _scratch.Delete(recursive: true);
+    }
+
+    // Only a clone's own chapters have them, because a page trusts no others.
+    private static bool HasRecordings(NotebookDocument document)
+    {
+        var notebooks = Path.GetDirectoryName(document.Path)!;
+        var isInClone = Repository.Find(notebooks) is { IsCheckout: true } clone && clone.Notebooks == notebooks;
+        return isInClone && CoursePart.Find(Path.GetFileName(document.Path)) is not null;
     }
 
     // Reads what the process says until the notebook has ended; null if all is well.
@@ -92,8 +107,12 @@ internal sealed class NotebookWorker(string folder, Predicate<NotebookDocument>?
 /// <param name="Notebook">The full path of the notebook to run.</param>
 /// <param name="Result">The full path of the file to write it to, with its outputs.</param>
 /// <param name="RecordsMutations">See <see cref="NotebookRunOptions.RecordsMutations"/>.</param>
-internal sealed record WorkerOrder(string Notebook, string Result, bool RecordsMutations)
+/// <param name="RecordsMoves">Whether to record the likely moves of its games.</param>
+internal sealed record WorkerOrder(string Notebook, string Result, bool RecordsMutations, bool RecordsMoves = false)
 {
+    /// <summary>Gets the full path of the file to write the recordings to, by their cells' IDs.</summary>
+    public string Moves => $"{Result}.moves";
+
     /// <summary>How the line begins in which the process says that the notebook has ended; why it failed follows as JSON, or null.</summary>
     public const string EndMark = "ended: ";
 }

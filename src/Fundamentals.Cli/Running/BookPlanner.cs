@@ -1,4 +1,5 @@
 using Fundamentals.Book;
+using Fundamentals.Book.Episodes;
 using Fundamentals.Book.Pages;
 using Fundamentals.Book.Reference;
 using Fundamentals.Book.Review;
@@ -104,6 +105,7 @@ internal static class BookPlanner
         {
             Sections = ChapterSummary.SectionsOf(document),
             Recap = role == PageRole.Chapter ? ChapterRecap.Of(document) : ChapterRecap.None,
+            Episode = role == PageRole.Chapter ? Episode.Of(document, problems: []) : null,
         };
     }
 

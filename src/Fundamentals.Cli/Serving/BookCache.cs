@@ -12,7 +12,7 @@ internal sealed class BookCache
     private const string PagesHeader = "version 1";
 
     private static readonly string[] CodeExtensions = [".cs", ".csx", ".csproj"];
-    private static readonly string[] TextExtensions = [".ipynb", ".md"];
+    private static readonly string[] ContentExtensions = [".ipynb", ".md", Recordings.Extension];
 
     // The libraries that chapters and labs reference.
     private static readonly string[] Libraries = ["Fundamentals.Exercises", "Fundamentals.Labs"];
@@ -41,7 +41,7 @@ internal sealed class BookCache
             Fingerprint.OfContents(files.Where(file => HasExtension(file, CodeExtensions))));
         // If a page starts to depend on another kind of file, add it here.
         var content = files
-            .Where(file => HasExtension(file, TextExtensions) || EmbeddedPicture.TypeOf(file) is not null);
+            .Where(file => HasExtension(file, ContentExtensions) || EmbeddedPicture.TypeOf(file) is not null);
         // Any other file, such as a log, matters only in that a link to it is broken or not.
         _content = Fingerprint.Of(Fingerprint.OfContents(content), Fingerprint.Of(files));
         (_folder, _engine) = (checkout.ServeCache, engine);

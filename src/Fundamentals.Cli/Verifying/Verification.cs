@@ -1,3 +1,4 @@
+using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Executing;
 using Fundamentals.Cli.Running;
 using Fundamentals.Notebooks.Display;
@@ -33,7 +34,19 @@ internal static class Verification
             findings.Add(new Finding(execution.Name, "the file", $"it takes {size:N0} bytes, more than {MaxBytes:N0}. Its largest outputs are those with figures; draw fewer points or steps."));
         findings.AddRange(OfCells(execution, (saved, now, number) =>
             CountProblem(saved, number) ?? LostNarration.In(now) ?? OutputComparison.FirstDifference(saved, now)));
+        findings.AddRange(OfRecordings(execution));
         return findings;
+    }
+
+    private static IEnumerable<Finding> OfRecordings(Execution execution)
+    {
+        if (execution.Recordings is not { } now)
+            return [];
+        var saved = new Recordings(execution.Document.Path);
+        var problem = $"they differ from what the cell does now. To record them: {PublishPrefix} {execution.Name}";
+        return now.Keys.Union(saved.Cells)
+            .Where(cell => saved.Read(cell) is not { } json || json != now.GetValueOrDefault(cell))
+            .Select(cell => new Finding(execution.Name, $"the recorded moves of {cell}", problem));
     }
 
     private static IEnumerable<Finding> OfCells(Execution execution, Func<Cell, Cell, int, string?> findProblem)

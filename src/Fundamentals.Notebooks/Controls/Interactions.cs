@@ -51,7 +51,8 @@ internal sealed class Interactions(OutputSize limit, bool takesClicks)
             var isShown = !positions.ContainsKey(OutcomeOnly);
             if (panel.Call(interaction.Show, isShown) is { } result && isShown)
                 sink.Emit(new ResultOutput(ValueFormatter.Format(result)));
-            if (!takesClicks)
+            var isFirstResult = interaction.Inputs is null;
+            if (!takesClicks && isFirstResult)
                 still = panel.DrawStill?.Invoke();
             hasFailed = false;
         }
@@ -86,12 +87,12 @@ internal sealed class Interactions(OutputSize limit, bool takesClicks)
     {
         public Func<ControlPanel, object?> Show => show;
 
-        public List<ControlInput> Inputs { get; set; } = [];
+        public List<ControlInput>? Inputs { get; set; }
 
         // The function may have failed before it declared them all.
         public void AddUnreached(ControlPanel panel, IReadOnlyDictionary<string, string> positions)
         {
-            foreach (var input in Inputs.Where(old => !panel.Inputs.Exists(input => input.Name == old.Name)))
+            foreach (var input in (Inputs ?? []).Where(old => !panel.Inputs.Exists(input => input.Name == old.Name)))
                 panel.Inputs.Add(input.MoveTo(positions.GetValueOrDefault(input.Name)));
         }
     }

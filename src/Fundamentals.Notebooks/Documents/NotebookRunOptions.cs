@@ -1,3 +1,6 @@
+using Fundamentals.Notebooks.Display;
+using Fundamentals.Notebooks.Session;
+
 namespace Fundamentals.Notebooks.Documents;
 
 /// <summary>How a notebook is run.</summary>
@@ -20,7 +23,13 @@ public sealed record NotebookRunOptions
     /// if this program has a library of the same name. Default: null, so cells share this program's copy.
     /// </summary>
     public Predicate<string>? PrefersFile { get; init; }
+
+    /// <summary>Gets what is called with each cell that has succeeded, before the next one runs.</summary>
+    internal Func<FinishedCell, CancellationToken, Task>? AfterCell { get; init; }
 }
+
+/// <summary>A cell that has just run, with its new outputs and the session that can move their controls.</summary>
+internal sealed record FinishedCell(Cell Cell, IReadOnlyList<CellOutput> Outputs, CSharpSession Session);
 
 /// <summary>How far the run of a notebook has come.</summary>
 /// <param name="CellsDone">How many code cells have run.</param>

@@ -52,6 +52,8 @@ public static class NotebookRunner
             failure = await RunCellAsync(session, document, cell, done, collector, cancellationToken).WaitAsync(cancellationToken);
             cancellationToken.ThrowIfCancellationRequested();
             recorder?.AfterCell();
+            if (failure is null && options.AfterCell is { } afterCell)
+                await afterCell(new(document.Cells[cell], collector.OutputsOf(cell), session), cancellationToken);
         }
 
         if (recorder is not null && failure is null)

@@ -235,7 +235,7 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
     [Theory]
     [InlineData("1.Seconds", "1.Seconds", "broken")]
     [InlineData("1.Seconds", "30.Seconds", "broken")]
-    [InlineData("\"Replica\"", "\"Primary\"", "holds")]
+    [InlineData("return", "if (copy.Version < 42) copy = await app.Call<Copy>(\"Primary\", new Read()); return", "holds")]
     public async Task LateCopy_HidesAnnsEdit_HoweverLongThePagePauses(string find, string replacement, string status)
     {
         await chapter.RunCellsAsync("reload-attack");

@@ -193,7 +193,14 @@ internal static class CourseAttacks
                 new("reload-attack", "Delay(1.Seconds)", Forever),
                 new("reload-attack", "shows {copy.Value}", "shows nothing"),
             ],
-            Fixes = [new("reload-attack", "\"Replica\"", "\"Primary\"")],
+            Fixes =
+            [
+                new("reload-attack", "return", """
+                    if (!copy.Value.StartsWith("Oak St"))
+                        copy = await app.Call<Copy>("Primary", new Read());
+                    return
+                    """),
+            ],
         };
         const string FallBack = "return await app.Call<Copy>(\"Replica B\", new Read());";
         yield return new("04-consistency-models.ipynb", "sticky-attack")

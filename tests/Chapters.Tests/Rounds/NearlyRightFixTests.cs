@@ -10,6 +10,7 @@ public sealed class NearlyRightFixTests
 
     [Theory]
     [InlineData("04-consistency-models.ipynb reload-attack", "reload-attack", "{copy.Value}", "Oak St", "new address")]
+    [InlineData("04-consistency-models.ipynb reload-attack", "reload-attack", "\"Replica\"", "\"Primary\"", "spares")]
     [InlineData("04-consistency-models.ipynb sticky-attack", "sticky-design", "primary.Send", "await primary.Call", "Replica B")]
     [InlineData("08-failure-modes.ipynb bulkheads-attack", "bulkheads-design", "maxCalls: 10", "maxCalls: 3", "healthy services")]
     [InlineData("10-partitioning.ipynb crash-attack", "crash-design", "4000", "10_000", "can handle 4,000")]

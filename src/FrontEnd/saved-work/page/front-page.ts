@@ -4,9 +4,11 @@ import { addFinishedEarlier, isFinished, keepCurrent, today } from "../../review
 import { dueCount, reviewLink } from "../../review/notice";
 import { pageOf } from "../data/migration";
 import { nextPage } from "../data/next-page";
+import type { RoundTick } from "../data/rounds";
 import type { Bookmark, Store } from "../data/store";
 import { describeEarlierTick, hasTick } from "../data/tick";
 import { readReviewData, renderIfChanged } from "../ui";
+import { countRounds, playOnLink, ticksOf } from "./round-counts";
 
 interface Chapter {
   page: string;
@@ -30,7 +32,7 @@ const RESUMING = { referrerPolicy: "no-referrer" };
 export function showFrontPageProgress(store: Store): void {
   const chapters = [...document.querySelectorAll<HTMLElement>("li[data-exercises]")].map((item): Chapter => {
     const link = required<HTMLAnchorElement>(item, "a");
-    const status = required(item, ".notes").appendChild(element("span", { className: "chapter-progress" }));
+    const status = item.appendChild(element("p", { className: "chapter-progress" }));
     const optional = item.dataset.optional?.split(" ") ?? [];
     const core = item.dataset.exercises!.split(" ").filter((id) => id && !optional.includes(id));
     const earlierTicks = item.dataset.earlierTicks?.split(",").map((set) => set.split(" ")) ?? [];
@@ -56,18 +58,24 @@ export function showFrontPageProgress(store: Store): void {
 
     for (const chapter of chapters) {
       const isHalfRead = chapter === current && bookmark?.isPastCore === false && !answered.includes(chapter.page);
-      chapter.status.replaceChildren(...statusOf(chapter, solved, isHalfRead));
+      const rounds = roundsIn(ticksOf(store, chapter.link));
+      chapter.status.replaceChildren(...rounds, ...statusOf(chapter, solved, isHalfRead));
     }
     const due = dueCount(store, reviewChapters);
     // The reader's copy of a chapter has the same exercises.
     const exercises = [...new Set(chapters.flatMap(({ core }) => core))];
-    renderIfChanged(overview, [solved, bookmark, due, next?.page], () => [
+    renderIfChanged(overview, [solved, bookmark, due, next?.page, store.rounds.ticks], () => [
       ...movesOn && next ? onwardLinks(next, current, bookmark) : continueLink(chapters, solved, bookmark),
+      ...playOnLink(store),
       ...due > 0 ? [reviewLink(due)] : [],
+      ...roundsIn(store.rounds.ticks),
       ...meter(exercises, solved, "core exercises solved"),
     ]);
   });
 }
+
+const roundsIn = (ticks: readonly RoundTick[]): Content[] =>
+  ticks.length > 0 ? [element("span", { className: "rounds" }, `Rounds: ${countRounds(ticks)}`)] : [];
 
 function isAtEnd({ anchor, isPastCore }: Bookmark, hasAnsweredAll: boolean): boolean {
   if (anchor === "check-yourself" && hasAnsweredAll) return true;

@@ -1,5 +1,6 @@
 // Opens the reader's saved work on every page, and shares it with the other scripts as `window.book.work`.
 import { required } from "../../dom";
+import { isPlaying } from "../../page/playing";
 import { isPresenting, throwawayStorage } from "../../page/presenting";
 import { migrateDatedPages } from "../data/dated-pages";
 import { migratePage, pageOf } from "../data/migration";
@@ -13,6 +14,7 @@ import { showLeftovers } from "./leftovers";
 import { addMenu } from "./menu";
 import { keepWork } from "./persistence";
 import { showChapterProgress } from "./progress";
+import { showRoundsInSidebar } from "./round-counts";
 import { takeSharedLinks } from "./shared-links";
 import { warnAboutStorage } from "./warnings";
 
@@ -39,11 +41,12 @@ addEventListener("storage", refresh);
 addEventListener("pageshow", ({ persisted }) => { if (persisted) refresh(); });
 
 takeSharedLinks();
+showRoundsInSidebar(store);
 if (data) {
   showLeftovers(store, page, data);
   showChapterProgress(store, page, data);
-  // Looking something up from a review doesn't change where the reader left off.
-  const isDetour = data.isSolutions || data.isDetour || location.search === "?from=review";
+  // Playing, or looking something up from a review, doesn't change where the reader left off.
+  const isDetour = data.isSolutions || data.isDetour || isPlaying || location.search === "?from=review";
   if (!isDetour) followReading(store, page);
 }
 const isFrontPage = document.querySelector("main.index > .cover") !== null;

@@ -10,16 +10,20 @@ export class Feats {
   /** The faults that "Show me" has picked, for as long as they stay in place. */
   #givenAway: string | undefined;
 
-  /** Whether the result on show wins or fixes the round, even if that was given away. */
-  isAchieved = false;
+  /** Whether the reader has been handed the fix. */
+  isFixGivenAway = false;
+
+  get isFixed(): boolean {
+    return this.#current === "fixed";
+  }
 
   /** Call it after each change. Returns a feat once, when the result begins to achieve it. */
   follow(moves: Moves): Feat | undefined {
     if (!moves.isCurrent) return undefined;
     const previous = this.#current;
     this.#current = this.#featOf(moves);
-    this.isAchieved = moves.isWon || this.#current === "fixed";
-    return this.#current === previous ? undefined : this.#current;
+    const isEarned = this.#current !== previous && !(this.isFixed && this.isFixGivenAway);
+    return isEarned ? this.#current : undefined;
   }
 
   /** Words the saved feats, apart from the one that the verdict is announcing. */

@@ -1,0 +1,45 @@
+// A screen on which the reader attacks a design.
+import { element } from "../dom";
+import { replaceEdit } from "../saved-work/live/edits";
+import { workButton } from "../saved-work/ui";
+import type { Screen } from "./contract";
+import { GameScene } from "./game-scene";
+import { explainMiss } from "./near-miss";
+import { cellOf, type Chapter } from "./scene";
+
+const EDITED = "You've changed this round's code, so it may be unbeatable. ";
+
+export class RoundScene extends GameScene {
+  readonly #edited = element("p", { className: "edited" }, EDITED, workButton("Restore the original", () => this.#restore()));
+
+  constructor(screen: Screen, chapter: Chapter, label: string, goOn: () => void) {
+    super(screen, chapter, label, goOn, "Show me");
+    this.after.prepend(this.#edited);
+  }
+
+  override reveal(): void {
+    // The lesson doesn't wait for the move, which needs the engine after an edit.
+    super.reveal();
+    this.panel.giveAway(this.screen.goal);
+  }
+
+  protected follow(): void {
+    const { panel, chapter, screen } = this;
+    const isOriginal = chapter.notebook.hasOriginalCode(cellOf(chapter, screen.cell));
+    this.#edited.hidden = isOriginal;
+    if (panel.isWon || panel.hasEarned("won")) this.explain(true);
+    const { attempt } = panel;
+    // The explanations describe the book's code.
+    this.advise(attempt && isOriginal ? explainMiss(screen.misses, attempt) : undefined);
+  }
+
+  #restore(): void {
+    const { notebook, runner, session } = this.chapter;
+    const game = cellOf(this.chapter, this.screen.cell);
+    const node = notebook.nodeOf(game);
+    const used = [...node.needs, node].map(({ key }) => cellOf(this.chapter, key));
+    for (const cell of used.filter(({ isEdited, data }) => isEdited && data)) replaceEdit(session, cell, cell.original);
+    if (notebook.isStale(game)) runner.run(game);
+    this.follow();
+  }
+}
