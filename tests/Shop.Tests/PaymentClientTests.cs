@@ -35,6 +35,14 @@ public sealed class PaymentClientTests
         Assert.Equal("Unknown outcome: OK", await CallAsync(payments => payments.ReconcileAsync(Order), page));
     }
 
+    [Theory]
+    [InlineData(200, Receipt, "Paid")]
+    [InlineData(404, """{"error":"no_such_charge"}""", "Pending")]
+    [InlineData(404, "<h1>No such route</h1>", "Unknown outcome: NotFound")]
+    public async Task Charge_ThatGetsA400_IsSettledOnlyIfTheLookupFindsIt(int status, string body, string expected) =>
+        Assert.Equal(expected, await CallAsync(
+            payments => payments.ChargeAsync(Order), Results.BadRequest(), lookup: Results.Text(body, statusCode: status)));
+
     [Fact]
     public async Task Charge_ThatIsOnlyAccepted_IsUnknown() => Assert.Equal(
         "Unknown outcome: Accepted", await CallAsync(payments => payments.ChargeAsync(Order), Results.Accepted()));
@@ -43,13 +51,15 @@ public sealed class PaymentClientTests
     public async Task Charge_Redirected_IsUnknownAndDoesNotFollow() => Assert.Equal(
         "Unknown outcome: Found", await CallAsync(payments => payments.ChargeAsync(Order), Results.Redirect("/sorry")));
 
-    private static async Task<string> CallAsync(Func<PaymentClient, Task<OrderStatus>> call, IResult response)
+    private static async Task<string> CallAsync(
+        Func<PaymentClient, Task<OrderStatus>> call, IResult response, IResult? lookup = null)
     {
         var builder = WebApplication.CreateSlimBuilder();
         builder.Logging.ClearProviders();
         builder.WebHost.UseUrls("http://127.0.0.1:0");
         await using var gateway = builder.Build();
-        gateway.Map("/charges/{reference?}", () => response);
+        gateway.MapPost("/charges", () => response);
+        gateway.MapGet("/charges/{reference}", () => lookup ?? response);
         gateway.MapGet("/sorry", () => "Back soon");
         await gateway.StartAsync(TestContext.Current.CancellationToken);
 

@@ -72,16 +72,40 @@ public sealed class RepairedShopTests
     });
 
     [Fact]
-    public Task Charge_ThatTheProviderRefuses_IsLoggedAndCanceled() => Scenario.Run(world =>
+    public Task Charge_ThatTheProviderRefuses_IsNotRetriedAndIsCanceledAfterTheQuietPeriod() => Scenario.Run(world =>
     {
         var ann = world.Customer("Ann");
         var purchase = ann.NewPurchase() with { Card = "invalid" };
 
-        Assert.Equal(424, ann.Buy(purchase).Status);
+        Assert.Equal(202, ann.Buy(purchase).Status);
+        world.Scheduler.Leap(TimeSpan.FromMinutes(14));
+        Assert.Equal("Pending", world.StatusOf(purchase));
+        world.Scheduler.Leap(TimeSpan.FromMinutes(2));
 
         Assert.Equal("Canceled", world.StatusOf(purchase));
+        Assert.Equal(424, ann.Buy(purchase).Status);
+        Assert.Single(world.Network.Calls, call => call.Url.AbsolutePath == "/charges");
         Assert.Contains($"logs The charge for order {purchase.OrderId}", world.Story.ToString());
         world.RequireBooksBalance(Ledgers.All);
+    });
+
+    [Fact]
+    public Task Charge_RefusedWhileAnEarlierAttemptIsOnItsWay_IsPaid() => Scenario.ForEachStep(world =>
+    {
+        var (ann, bob) = (world.Customer("Ann"), world.Customer("Bob"));
+        var purchase = ann.NewPurchase() with { Card = "visa" };
+        _ = (world.ServerA, world.ServerB);
+        world.Steps.PauseBefore(step => step is { Actor: "Ann", Kind: StepKind.Call });
+        ann.Buy(purchase);
+
+        world.Network.Break(Service.Payments, Fault.Fails(400), containing: "visa");
+        world.Scheduler.Leap(TimeSpan.FromMinutes(2));
+        Assert.Equal(201, bob.Buy(bob.NewPurchase() with { Card = "amex" }).Status);
+        world.Network.HealAll();
+        world.Steps.Resume();
+
+        world.RequireBooksBalance(Ledgers.All);
+        Assert.Equal("Paid", world.StatusOf(purchase));
     });
 
     [Fact]

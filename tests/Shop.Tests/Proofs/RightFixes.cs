@@ -64,7 +64,9 @@ internal static class RightFixes
             transaction.Commit();
             """)),
         (4, "record first, charge again with a key, and then reconcile", () =>
-            RecordFirst(Broken.WithRepaired("PaymentClient.cs"), "payments.ChargeAsync").WithRepaired("PendingOrders.cs")),
+            RecordFirst(Broken.WithRepaired("PaymentClient.cs"), "payments.ChargeAsync")
+                .WithRepaired("PendingOrders.cs", "Order.cs")
+                .Edit("PaymentClient.cs", "await CheckRefusalAsync(order)", "await ReconcileAsync(order)")),
         (4, "record first, cancel what has no charge, and refund late charges", () => WithCancellation()
             .Edit("PendingOrders.cs", "o.Status == OrderStatus.Pending", "o.Status != OrderStatus.Paid")
             .Edit("PaymentClient.cs", "FindAsync(Order order) =>", """
@@ -195,7 +197,7 @@ internal static class RightFixes
         """).Edit("Databases.cs", "UseNpgsql(connection)", "UseNpgsql(connection, npgsql => npgsql.EnableRetryOnFailure())");
 
     public static Variant RecordFirst(Variant shop, string findOutcome) => shop.WithRepaired("PendingOrders.cs", "PaymentSetup.cs")
-        .Edit("PendingOrders.cs", "var age =", "ReconcileAsync(order));", "await checkout.PayAsync(order);")
+        .Edit("PendingOrders.cs", "var refusedAt =", "ReconcileAsync(order));", "await checkout.PayAsync(order);")
         .Edit("Workers.cs", "<OrderConsumer>();", "<OrderConsumer>().AddHostedService<PendingOrders>();")
         .Edit("Checkout.cs", "order.Status = await", "ToJson());\n        return order;", $$"""
                 db.Orders.Add(order);

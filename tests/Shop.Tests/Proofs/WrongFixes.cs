@@ -112,9 +112,9 @@ internal static class WrongFixes
         (4, "cancel what has no charge yet", "status is Declined", WithCancellation),
         (4, "finish without checking the status", "its stock is 102", () =>
             Repaired.Edit("Checkout.cs", " && o.Status == OrderStatus.Pending", "")),
-        (4, "give up after ten minutes", "status is Declined", () => Repaired.Edit("PendingOrders.cs", "if (age < RetryWindow)", """
-            if (age > TimeSpan.FromMinutes(10)) await checkout.SettleAsync(order, OrderStatus.Declined);
-            else if (age < RetryWindow)
+        (4, "give up after ten minutes", "status is Declined", () => Repaired.Edit("PendingOrders.cs", "if (now < retriesEnd)", """
+            if (now > order.PlacedAt.AddMinutes(10)) await checkout.SettleAsync(order, OrderStatus.Declined);
+            else if (now < retriesEnd)
             """)),
         (4, "retry for as long as it takes", "had forgotten", () => Repaired.Edit("PendingOrders.cs", "FromHours(12)", "FromDays(99)")),
         (4, "no limit on the body", "set it after that", () => Repaired.WithBroken("PaymentSetup.cs")),
@@ -123,12 +123,12 @@ internal static class WrongFixes
         (4, "ask, and then charge without a key", "charged 2 times", () => Repaired
             .Edit("PaymentClient.cs", """request.Headers.Add("Idempotency-Key", order.Id.ToString());""", "")
             .Edit("PaymentSetup.cs", "Handler();", "Handler(o => o.Retry.DisableForUnsafeHttpMethods());")
-            .Edit("PendingOrders.cs", "if (age < RetryWindow)", """
+            .Edit("PendingOrders.cs", "if (now < retriesEnd)", """
                 if (await payments.ReconcileAsync(order) == OrderStatus.Paid) await checkout.SettleAsync(order, OrderStatus.Paid);
-                else if (age < RetryWindow)
+                else if (now < retriesEnd)
                 """)),
         (4, "retry an invalid card", "still pending", () =>
-            Repaired.Edit("PaymentClient.cs", "HttpStatusCode.BadRequest => await ReconcileAsync(order),", "")),
+            Repaired.Edit("PaymentClient.cs", "HttpStatusCode.BadRequest => await CheckRefusalAsync(order),", "")),
         (4, "one bad order stops the job", "stuck behind another", () =>
             Repaired.Edit("PendingOrders.cs", """Logger.LogError(error, "Order {OrderId} is still pending", order.Id);""", "throw;")),
         (4, "the key in the client's default headers", "charged 2 times", () =>

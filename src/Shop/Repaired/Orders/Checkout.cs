@@ -38,8 +38,14 @@ public sealed class Checkout(
     }
 
     /// <summary>Charges a pending order and records the result. It's safe to repeat.</summary>
-    public async Task PayAsync(Order order) =>
-        await SettleAsync(order, await payments.ChargeAsync(order));
+    public async Task PayAsync(Order order)
+    {
+        var status = await payments.ChargeAsync(order);
+        if (status == OrderStatus.Pending)
+            await RecordRefusalAsync(order);
+        else
+            await SettleAsync(order, status);
+    }
 
     /// <summary>Records a payment's outcome, unless the order already has one.</summary>
     public async Task SettleAsync(Order order, OrderStatus status)
@@ -84,6 +90,11 @@ public sealed class Checkout(
         await db.SaveChangesAsync();
         return true;
     });
+
+    // This ends the retries on every server, and PendingOrders settles the order later.
+    private Task<int> RecordRefusalAsync(Order order) => db.Orders
+        .Where(o => o.Id == order.Id)
+        .ExecuteUpdateAsync(s => s.SetProperty(o => o.RefusedAt, clock.GetUtcNow().UtcDateTime));
 
     private Task<int> ReleaseStockAsync(Order order) => db.Products
         .Where(p => p.Id == order.ProductId)

@@ -40,11 +40,18 @@ public sealed class PendingOrders(IServiceProvider root)
         var checkout = services.GetRequiredService<Checkout>();
         var payments = services.GetRequiredService<PaymentClient>();
 
-        // Retry while the provider remembers the key. Once no retry can be in flight, ask.
-        var age = Clock.GetUtcNow().UtcDateTime - order.PlacedAt;
-        if (age < RetryWindow)
+        // Read it again, because another server may have got a 400 since this pass began.
+        var refusedAt = await services.GetRequiredService<ShopDb>().Orders
+            .Where(o => o.Id == order.Id)
+            .Select(o => o.RefusedAt)
+            .SingleAsync();
+
+        // Retry until a 400, and only while the provider remembers the key.
+        var retriesEnd = refusedAt ?? order.PlacedAt + RetryWindow;
+        var now = Clock.GetUtcNow().UtcDateTime;
+        if (now < retriesEnd)
             await checkout.PayAsync(order);
-        else if (age > RetryWindow + LongestDelay)
+        else if (now > retriesEnd + LongestDelay) // No attempt can still be in flight.
             await checkout.SettleAsync(order, await payments.ReconcileAsync(order));
     }
 }

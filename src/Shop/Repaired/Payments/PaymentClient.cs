@@ -7,6 +7,7 @@ namespace Shop;
 public sealed class PaymentClient(HttpClient http)
 {
     /// <summary>Charges the order's card. It's safe to repeat for 24 hours.</summary>
+    /// <returns>Paid, Declined, or Pending if the request is invalid and nothing is charged so far.</returns>
     public async Task<OrderStatus> ChargeAsync(Order order)
     {
         var charge = new { Reference = order.Id, order.Card, AmountCents = order.TotalCents };
@@ -20,7 +21,7 @@ public sealed class PaymentClient(HttpClient http)
         {
             HttpStatusCode.Created => OrderStatus.Paid,
             HttpStatusCode.PaymentRequired => OrderStatus.Declined,
-            HttpStatusCode.BadRequest => await ReconcileAsync(order), // A retry can't help.
+            HttpStatusCode.BadRequest => await CheckRefusalAsync(order), // A retry can't help.
             _ => throw new HttpRequestException($"Unknown outcome: {response.StatusCode}"),
         };
     }
@@ -39,6 +40,10 @@ public sealed class PaymentClient(HttpClient http)
             _ => throw new HttpRequestException($"Unknown outcome: {response.StatusCode}"),
         };
     }
+
+    // An earlier attempt may have charged the card, or still be on its way. So only "paid" is final.
+    private async Task<OrderStatus> CheckRefusalAsync(Order order) =>
+        await ReconcileAsync(order) == OrderStatus.Paid ? OrderStatus.Paid : OrderStatus.Pending;
 
     private static async Task<Answer?> ReadAnswerAsync(HttpResponseMessage response)
     {
