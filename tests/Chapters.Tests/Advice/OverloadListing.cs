@@ -1,3 +1,4 @@
+using System.Threading.RateLimiting;
 using Microsoft.AspNetCore.Builder;
 using Microsoft.AspNetCore.Http;
 using Microsoft.AspNetCore.RateLimiting;
@@ -23,15 +24,15 @@ internal static class OverloadListing
             {
                 limiter.PermitLimit = 10;   // The workers. Measure your own numbers.
                 limiter.QueueLimit = 50;    // Half a second of work, at 100 pages/s.
+                limiter.QueueProcessingOrder = QueueProcessingOrder.NewestFirst;
             });
-            options.OnRejected = (context, _) =>
+            options.OnRejected = (context, _) =>    // A random wait spreads out the retries.
             {
-                var seconds = Random.Shared.Next(1, 6);     // So that the retries don't come together.
-                context.HttpContext.Response.Headers.RetryAfter = $"{seconds}";
+                context.HttpContext.Response.Headers.RetryAfter = $"{Random.Shared.Next(1, 6)}";
                 return ValueTask.CompletedTask;
             };
         });
-        builder.Services.AddHealthChecks().AddCheck<LocalDiskCheck>("disk");    // Your own IHealthCheck.
+        builder.Services.AddHealthChecks().AddCheck<LocalDiskCheck>("disk");    // Your own check.
 
         var app = builder.Build();
         app.UseRateLimiter();

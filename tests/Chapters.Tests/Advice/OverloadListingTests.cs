@@ -1,3 +1,4 @@
+using System.Collections.Concurrent;
 using System.Net;
 using System.Threading.Channels;
 using Microsoft.AspNetCore.Builder;
@@ -46,6 +47,24 @@ public sealed class OverloadListingTests : IAsyncDisposable
         Assert.Equal(HttpStatusCode.ServiceUnavailable, rejected.StatusCode);
         Assert.InRange(rejected.Headers.RetryAfter!.Delta!.Value.TotalSeconds, 1, 5);
         Assert.All(await Task.WhenAll(accepted), page => Assert.Equal(HttpStatusCode.OK, page.StatusCode));
+    }
+
+    [Fact]
+    public async Task Caller_WhoFindsTheQueueFullOfSlowPages_GetsTheNextWorker()
+    {
+        await StartAsync();
+        var (_, waiting) = await OverloadAsync(_patience.Token);
+
+        var newcomer = _http.GetAsync("products/2", _patience.Token);
+        var rejected = await Task.WhenAny([newcomer, .. waiting]);
+        Assert.NotSame(newcomer, rejected);
+        _catalog.FinishOnePage();
+        _ = await _catalog.Reads.Reader.ReadAsync(_patience.Token);
+
+        Assert.Equal(2, _catalog.LatestId);
+        Assert.Equal(HttpStatusCode.ServiceUnavailable, (await rejected).StatusCode);
+        _catalog.Resume();
+        Assert.Equal(HttpStatusCode.OK, (await newcomer).StatusCode);
     }
 
     [Fact]
@@ -124,7 +143,7 @@ public sealed class OverloadListingTests : IAsyncDisposable
     {
         await StartAsync(services => services.Configure<RateLimiterOptions>(
             options => options.RejectionStatusCode = (int)status));
-        await OverloadAsync(_patience.Token);
+        var (_, waiting) = await OverloadAsync(_patience.Token);
         var retry = new TaskCompletionSource<(HttpStatusCode Status, TimeSpan? Asked, TimeSpan Delay)>();
         var services = new ServiceCollection();
         services.AddHttpClient("shop", http => http.BaseAddress = _http.BaseAddress)
@@ -138,6 +157,16 @@ public sealed class OverloadListingTests : IAsyncDisposable
         await using var provider = services.BuildServiceProvider();
 
         _ = provider.GetRequiredService<IHttpClientFactory>().CreateClient("shop").GetAsync("products/1", _patience.Token);
+
+        // Each later request pushes the oldest one out of the queue.
+        List<Task> calls = [retry.Task, .. waiting];
+        while (!retry.Task.IsCompleted)
+        {
+            calls.Add(_http.GetAsync("products/1", _patience.Token));
+            var ended = await Task.WhenAny(calls);
+            await ended;
+            calls.Remove(ended);
+        }
 
         var (actual, asked, delay) = await retry.Task.WaitAsync(_patience.Token);
         Assert.Equal(status, actual);
@@ -189,14 +218,22 @@ public sealed class OverloadListingTests : IAsyncDisposable
     private sealed class StalledCatalog : OverloadListing.ICatalog
     {
         private readonly TaskCompletionSource<string> _page = new(TaskCreationOptions.RunContinuationsAsynchronously);
+        private readonly ConcurrentQueue<TaskCompletionSource<string>> _singlePages = [];
 
         public Channel<Task> Reads { get; } = Channel.CreateUnbounded<Task>();
 
+        public int LatestId { get; private set; }
+
         public void Resume() => _page.TrySetResult("Dune");
+
+        public void FinishOnePage() => _singlePages.First().SetResult("Dune");
 
         public Task<string> LoadPageAsync(int id, CancellationToken token)
         {
-            var read = _page.Task.WaitAsync(token);
+            var page = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+            _singlePages.Enqueue(page);
+            LatestId = id;
+            var read = Task.WhenAny(_page.Task, page.Task).Unwrap().WaitAsync(token);
             Reads.Writer.TryWrite(read);
             return read;
         }
