@@ -8,7 +8,7 @@ public sealed class RoundsOnPostgresTests(PostgresPairSession lab) : IClassFixtu
     private const string Interleave = """
         async Task<string> Interleave(string level, string tables, string result, params string[] steps)
         {
-            await RunSql(primary, $"DROP TABLE IF EXISTS account, inbox; {tables}");
+            await RunSql(primary, $"DROP TABLE IF EXISTS account, inbox, rooms, bookings; {tables}");
             await using var first = await primary.OpenConnectionAsync();
             await using var second = await primary.OpenConnectionAsync();
             var failure = "no failure";
@@ -16,7 +16,7 @@ public sealed class RoundsOnPostgresTests(PostgresPairSession lab) : IClassFixtu
             {
                 await using var command = new NpgsqlCommand(step[2..], step[0] == '1' ? first : second);
                 try { await command.ExecuteNonQueryAsync(); }
-                catch (PostgresException error) when (error.SqlState is "40001" or "23505")
+                catch (PostgresException error) when (error.SqlState is "40001" or "23505" or "55P03")
                 {
                     failure = $"{step.Split(' ')[1]} fails with {error.SqlState}";
                     break;
@@ -47,6 +47,32 @@ public sealed class RoundsOnPostgresTests(PostgresPairSession lab) : IClassFixtu
                 "1 SELECT sum(euros) FROM account", "1 UPDATE account SET euros = -30 WHERE wallet = 'cash'",
                 "2 SELECT sum(euros) FROM account", "2 UPDATE account SET euros = 10 WHERE wallet = 'gift'",
                 "1 COMMIT", "2 COMMIT")
+            """));
+
+    [Fact]
+    public async Task TwoPayments_OfWhichOnlyOneIsSerializable_Overspend() =>
+        Assert.Equal("no failure, leaving -20", await lab.RunOnPostgresAsync(Interleave, """
+            await Interleave("READ COMMITTED",
+                "CREATE TABLE account AS SELECT unnest(ARRAY['cash', 'gift']) AS wallet, 50 AS euros",
+                "SELECT sum(euros) FROM account",
+                "1 SET TRANSACTION ISOLATION LEVEL SERIALIZABLE",
+                "1 SELECT sum(euros) FROM account", "2 SELECT sum(euros) FROM account",
+                "2 UPDATE account SET euros = 10 WHERE wallet = 'gift'", "2 COMMIT",
+                "1 UPDATE account SET euros = -30 WHERE wallet = 'cash'", "1 COMMIT")
+            """));
+
+    // NOWAIT fails with 55P03 where the second request would wait for the first.
+    [Theory]
+    [InlineData("bookings", "no failure, leaving 2")]
+    [InlineData("rooms", "SELECT fails with 55P03, leaving 0")]
+    public async Task TwoBookings_OfAFreeRoom_TakeTurnsOnlyIfTheyLockARowThatExists(string locked, string expected) =>
+        Assert.Equal(expected, await lab.RunOnPostgresAsync(Interleave, $"""
+            await Interleave("READ COMMITTED",
+                "CREATE TABLE rooms AS SELECT 7 AS room; CREATE TABLE bookings (room int)",
+                "SELECT count(*) FROM bookings",
+                "1 SELECT * FROM {locked} WHERE room = 7 FOR UPDATE",
+                "2 SELECT * FROM {locked} WHERE room = 7 FOR UPDATE NOWAIT",
+                "1 INSERT INTO bookings VALUES (7)", "1 COMMIT", "2 INSERT INTO bookings VALUES (7)", "2 COMMIT")
             """));
 
     [Theory]

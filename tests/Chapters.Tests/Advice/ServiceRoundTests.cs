@@ -65,6 +65,7 @@ public sealed class ServiceRoundTests(
         Assert.Equal(verdict, await transactions.JudgeAsync("payments", find, edit, "write-skew-run"));
 
     [Theory]
+    [InlineData("in basket)", "in basket.Order(StringComparer.Ordinal))", "unbroken")]
     [InlineData("in basket)", "in basket.Order())", "unbroken")]
     [InlineData("in basket)", "in Enumerable.Reverse(basket))", "breakable")]
     [InlineData("in basket)", "in basket.OrderBy(title => title.Length))", "breakable")]

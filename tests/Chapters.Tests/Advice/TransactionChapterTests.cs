@@ -168,7 +168,7 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
     // No two of these baskets share two books, so only all three together can form a cycle.
     [Theory]
     [InlineData("in basket)", "2")]
-    [InlineData("in basket.Order())", "3")]
+    [InlineData("in basket.Order(StringComparer.Ordinal))", "3")]
     public async Task BuyBasket_WithThreeCustomersInARing_CommitsAllOnlyIfSorted(string loop, string commits) =>
         Assert.Equal(commits, await chapter.RunAsync($$"""
             {{Change("basket", "in basket)", loop)}}
@@ -179,6 +179,31 @@ public sealed class TransactionChapterTests(TransactionChapterTests.Chapter chap
             ring.Run();
             Count(ring, "commits")
             """));
+
+    // In Czech, "ch" is a letter that comes after "h".
+    [Fact]
+    public async Task BuyBasket_ForCustomersInTwoCultures_CommitsBothOnlyWithTheAnswersOrder()
+    {
+        var answer = chapter.Source("deadlock-answer").Split("Loop over `")[1].Split('`')[0];
+
+        Assert.Equal(("1", "2"), (await CountCommitsAsync("basket.Order()"), await CountCommitsAsync(answer)));
+
+        Task<string?> CountCommitsAsync(string titles) => chapter.RunAsync($$"""
+            {{Change("basket", "in basket)", $"in {titles})")}}
+            var abroad = new Simulation(seed: 1, latency: 5.Milliseconds, timeout: 1.Seconds);
+            AddRows(abroad, "row Chocolat", "row Dune");
+            foreach (var culture in new[] { "en-US", "cs-CZ" })
+            {
+                abroad.AddUser(culture, async customer =>
+                {
+                    System.Globalization.CultureInfo.CurrentCulture = new(culture);
+                    return await BuyBasket(new(customer), ["Dune", "Chocolat"]);
+                });
+            }
+            abroad.Run();
+            Count(abroad, "commits")
+            """);
+    }
 
     [Fact]
     public async Task FlashSale_WithTheStubsRetryKeptInTheSolution_StillPasses()
