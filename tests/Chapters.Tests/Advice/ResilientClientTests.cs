@@ -8,7 +8,7 @@ namespace Chapters.Tests.Advice;
 public sealed class ResilientClientTests : IDisposable
 {
     private const string Notebook = "13-staying-up.ipynb";
-    private const int Silence = 0, StalledBody = 1, BrokenBody = 2;
+    private const int Silence = 0, StalledBody = 1, BrokenBody = 2, RetryLater = 3;
 
     private readonly CancellationTokenSource _caller = new(Patience.Limit);
     private ServiceProvider? _services;
@@ -21,7 +21,7 @@ public sealed class ResilientClientTests : IDisposable
         var tested = Squeeze(File.ReadAllText(Book.PathOf("../tests/Chapters.Tests/Advice/ReviewsListing.cs")));
         var parts = ReaderSession.ListingOf(Notebook, "complete-client").Split("\n\n");
 
-        Assert.All(parts.Append(ReaderSession.SourceOf(Notebook, "budget-class")), part => Assert.Contains(Squeeze(part), tested));
+        Assert.All(parts, part => Assert.Contains(Squeeze(part), tested));
 
         static string Squeeze(string code) => string.Concat(code.Where(character => !char.IsWhiteSpace(character)));
     }
@@ -52,12 +52,24 @@ public sealed class ResilientClientTests : IDisposable
     }
 
     [Fact]
+    public async Task Call_ThatIsToldToRetryLater_FallsBackWithoutWaiting()
+    {
+        var client = Connect([RetryLater, 200]);
+
+        var refused = client.GetAsync(7, _caller.Token);
+        var next = await client.GetAsync(8, _caller.Token);
+
+        Assert.Empty(await refused);
+        Assert.Equal((1, 2), (next.Length, _requests));
+    }
+
+    [Fact]
     public async Task Calls_DuringAnOutage_OpenTheBreakerAfterTenRequests() => Assert.Equal(10, await CountRequestsAsync(503));
 
     // Too few requests fail for the breaker to open. Without a budget, there would be 133.
     [Fact]
     public async Task Calls_OfWhichManyFail_AreRetriedWithinTheBudget() =>
-        Assert.InRange(await CountRequestsAsync(200, 200, 200, 503), 110, 115);
+        Assert.InRange(await CountRequestsAsync(200, 200, 200, 503), 105, 110);
 
     [Theory]
     [InlineData(Silence)]
@@ -168,6 +180,10 @@ public sealed class ResilientClientTests : IDisposable
                 Silence => new TaskCompletionSource<HttpResponseMessage>().Task.WaitAsync(cancellationToken),
                 StalledBody => Respond(200, UnfinishedBody(error: null)),
                 BrokenBody => Respond(200, UnfinishedBody(new HttpIOException(HttpRequestError.ResponseEnded))),
+                RetryLater => Task.FromResult(new HttpResponseMessage(HttpStatusCode.ServiceUnavailable)
+                {
+                    Headers = { RetryAfter = new(TimeSpan.FromSeconds(1)) },
+                }),
                 var status => Respond(status, JsonContent.Create(Reviews)),
             };
 
@@ -188,7 +204,11 @@ public sealed class ResilientClientTests : IDisposable
     {
         public DateTimeOffset Now { get; set; } = DateTimeOffset.UnixEpoch;
 
+        public override long TimestampFrequency => TimeSpan.TicksPerSecond;
+
         public override DateTimeOffset GetUtcNow() => Now;
+
+        public override long GetTimestamp() => Now.Ticks;
 
         public override ITimer CreateTimer(TimerCallback callback, object? state, TimeSpan dueTime, TimeSpan period) =>
             new ShortTimer(base.CreateTimer(callback, state, Limit(dueTime), period), Limit);

@@ -11,8 +11,7 @@ internal static class ReviewsListing
 {
     public static IHttpClientBuilder AddReviewsClient(IServiceCollection services, Uri reviewsUrl)
     {
-#pragma warning disable EXTEXP0001 // Two of these methods are marked experimental.
-        var budget = new RetryBudget();
+#pragma warning disable EXTEXP0001 // Some of these methods are marked experimental.
         var client = services.AddHttpClient<ReviewsClient>(http => http.BaseAddress = reviewsUrl);
         client.RemoveAllResilienceHandlers();
         client.AddStandardResilienceHandler(options =>
@@ -25,14 +24,11 @@ internal static class ReviewsListing
             options.CircuitBreaker.SamplingDuration = TimeSpan.FromSeconds(30); // Must hold those 10 calls.
             options.Retry.MaxRetryAttempts = 1;
             options.Retry.Delay = TimeSpan.FromMilliseconds(20);                // Jitter is on by default.
-            options.Retry.ShouldHandle = args =>                                // Runs after every attempt.
-            {
-                if (args.AttemptNumber > 0) // That was the retry.
-                    return new(false);
-                budget.RecordCall(); // Once per call.
-                return new(args.Outcome.Result?.StatusCode != HttpStatusCode.TooManyRequests
-                    && HttpClientResiliencePredicates.IsTransient(args.Outcome) && budget.TryAcquire());
-            };
+            options.Retry.UseBudgetedRetries();                                 // A tenth of the calls.
+            options.Retry.ShouldHandle = args => new(
+                HttpClientResiliencePredicates.IsTransient(args.Outcome)
+                && args.Outcome.Result?.StatusCode != HttpStatusCode.TooManyRequests
+                && args.Outcome.Result?.Headers.RetryAfter is null);            // Ann can't wait that long.
             options.Retry.DisableForUnsafeHttpMethods();                        // Keep this last.
         });
         client.AddHttpMessageHandler(() => new BufferBody());
@@ -62,29 +58,5 @@ class BufferBody : DelegatingHandler
         try { await response.Content.LoadIntoBufferAsync(token); }
         catch { response.Dispose(); throw; }
         return response;
-    }
-}
-
-class RetryBudget(double creditsPerCall = 0.1)
-{
-    const double MaxCredits = 5;
-    readonly object gate = new(); // Concurrent requests share one budget.
-    double credits = MaxCredits;
-
-    public void RecordCall()
-    {
-        lock (gate)
-            credits = Math.Min(MaxCredits, credits + creditsPerCall);
-    }
-
-    public bool TryAcquire()
-    {
-        lock (gate)
-        {
-            if (credits < 1)
-                return false;
-            credits--;
-            return true;
-        }
     }
 }
