@@ -16,6 +16,7 @@ public static class DuplicateKeys
         error.Entries.Any(entry => IsDuplicateIn(entry.Metadata.GetTableName(), error));
 
     // Match the table, because a clash in another one doesn't mean that the work is already done.
+    // If you partition the table, match its partitions instead, which is what PostgreSQL reports.
     private static bool IsDuplicateIn(string? table, Exception error) => error.InnerException switch
     {
         PostgresException { SqlState: PostgresErrorCodes.UniqueViolation } postgres =>

@@ -4,6 +4,8 @@ namespace Chapters.Tests.Advice;
 [Trait("Runs", "InFull")]
 public sealed class EfCoreInboxTests(PostgresServerSession lab) : IClassFixture<PostgresServerSession>
 {
+    private const string TableMatch = "postgres.TableName == table";
+
     private const string Model = """
         using Microsoft.EntityFrameworkCore;
 
@@ -131,6 +133,20 @@ public sealed class EfCoreInboxTests(PostgresServerSession lab) : IClassFixture<
                 await DeliverKeyFirst("a", 20), await DeliverKeyFirst("b", 5))
             """));
 
+    [Theory]
+    [InlineData(TableMatch, "ack error ack; awarded 25")]
+    [InlineData("""postgres.TableName is "inbox_0" or "inbox_1" """, "ack ack ack; awarded 25")]
+    public async Task Handle_WithAPartitionedInbox_RecognizesARepeatOnlyByThePartitionsNames(string match, string expected) =>
+        Assert.Equal(expected, await ConsumeAsync(
+            """
+            await CreateTables(isSnakeCase: true, "DROP TABLE inbox; "
+                + "CREATE TABLE inbox (key text PRIMARY KEY) PARTITION BY HASH (key); "
+                + "CREATE TABLE inbox_0 PARTITION OF inbox FOR VALUES WITH (MODULUS 2, REMAINDER 0); "
+                + "CREATE TABLE inbox_1 PARTITION OF inbox FOR VALUES WITH (MODULUS 2, REMAINDER 1)");
+            Report(await Deliver("a", 20), await Deliver("a", 20), await Deliver("b", 5))
+            """,
+            match));
+
     [Fact]
     public async Task Handle_WithASharedContext_AcknowledgesTheNextOrderWithoutItsPoints() => Assert.Equal(
         "ack ack; awarded 20",
@@ -140,9 +156,9 @@ public sealed class EfCoreInboxTests(PostgresServerSession lab) : IClassFixture<
             Report(await DeliverWith(shop, "a", 20), await DeliverWith(shop, "b", 5))
             """));
 
-    private Task<string?> ConsumeAsync(string deliveries)
+    private Task<string?> ConsumeAsync(string deliveries, string match = TableMatch)
     {
-        var isDuplicateKey = ReaderSession.ListingsOf("12-messages.ipynb", "shop-outbox")[0];
+        var isDuplicateKey = ReaderSession.ListingsOf("12-messages.ipynb", "shop-outbox")[0].Replace(TableMatch, match);
         var handler = $$"""
             async Task HandleAsync(ShopDb db, OrderPaid order)
             {

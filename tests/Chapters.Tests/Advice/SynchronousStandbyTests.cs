@@ -49,7 +49,7 @@ public sealed class SynchronousStandbyTests(PostgresPairSession lab) : IClassFix
     {
         var healthy = await lab.RunOnPostgresAsync(Checkouts, """
             await RunSql(primary, new TicketDb(primary).Database.GenerateCreateScript());
-            await RunSql(primary, "INSERT INTO \"Seats\" VALUES ('14A'), ('14B'), ('14C')");
+            await RunSql(primary, "INSERT INTO \"Seats\" VALUES ('14A'), ('14B'), ('14C'), ('14D'), ('14E')");
             await RunSql(primary, "ALTER SYSTEM SET synchronous_standby_names = 'postgres2'");
             await RunSql(primary, "SELECT pg_reload_conf()");
             await PollUntil(primary, "SELECT sync_state = 'sync' FROM pg_stat_replication");
@@ -67,6 +67,21 @@ public sealed class SynchronousStandbyTests(PostgresPairSession lab) : IClassFix
             await PollUntil(primary, "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
             await retry
             """);
+        var withoutWarnings = await lab.RunAsync("""
+            async Task<string> SellAndCancelTheWait(string seatId, string? options)
+            {
+                await using var server = NpgsqlDataSource.Create(
+                    new NpgsqlConnectionStringBuilder(primary.ConnectionString) { Options = options });
+                var sale = Try(SellCarefully, server, seatId, 1);
+                await PollUntil(primary, "SELECT pg_cancel_backend(pid) FROM pg_stat_activity WHERE wait_event = 'SyncRep'");
+                return await sale;
+            }
+
+            await RunSql(primary, "ALTER SYSTEM SET client_min_messages = error");
+            await RunSql(primary, "SELECT pg_reload_conf()");
+            await PollUntil(primary, "SELECT current_setting('client_min_messages') = 'error'");
+            $"{await SellAndCancelTheWait("14D", null)} {await SellAndCancelTheWait("14E", "-c client_min_messages=warning")}"
+            """);
         var promoted = await lab.RunAsync("""
             await RunSql(standby, "SELECT pg_promote(wait => false)");
             await PollUntil(standby, "SELECT NOT pg_is_in_recovery()");
@@ -76,6 +91,7 @@ public sealed class SynchronousStandbyTests(PostgresPairSession lab) : IClassFix
         Assert.Equal("sold taken", healthy);
         Assert.Equal("sold unknown", timedOut);
         Assert.Equal("unknown", canceledRetry);
+        Assert.Equal("sold unknown", withoutWarnings);
         Assert.Equal("taken sold", promoted);
     }
 }
