@@ -9,40 +9,50 @@ public sealed partial class RecommendedRouteTests
 {
     private const string Shop = "../src/Shop/README.md";
 
-    /// <summary>Gets the links that the chapters' own texts lead along, which end at the shop.</summary>
-    private static IReadOnlyList<string> Stops { get; } = [.. Route(Shop).TakeWhile(stop => stop != Shop), Shop];
+    private static IReadOnlyList<string> Stops { get; } = [.. Route(Shop)];
+
+    private static IEnumerable<CourseChapter> Entries => CoursePart.All.SelectMany(part => part.Entries);
+
+    private static IEnumerable<string> OptionalChapters => Stops.Where(IsOptional);
 
     [Fact]
-    public void Parts_AreTheReadmesTables_AndHaveEveryChapter()
+    public void Parts_AreTheReadmesTables_AndHaveEveryChapterByNumber()
     {
         var readme = File.ReadAllText(Path.Combine(Book.Root, "README.md"));
 
         var tables = readme.Split("| Chapter |").Skip(1).Select(table => LinksIn(table, ChapterRow()));
+        var marked = readme.Split('\n').Where(row => row.Contains(", optional |"));
 
         Assert.Equal(CoursePart.All.Select(part => part.Chapters), tables);
-        Assert.Equal(
-            Book.Chapters.Select(row => row.Data),
-            CoursePart.All.SelectMany(part => part.Chapters).Order(StringComparer.Ordinal));
+        Assert.Equal(OptionalChapters, marked.SelectMany(row => LinksIn(row, ChapterRow())));
+        Assert.All(CoursePart.All, part => Assert.Contains(part.Title, readme));
+        Assert.Equal(Book.Chapters.Select(row => row.Data), Entries.Select(entry => entry.File));
     }
 
     [Fact]
-    public void FirstChapter_ListsTheStopsUpToTheShop()
+    public void FirstChapter_ListsEveryStop_AndMarksTheOptionalOnes()
     {
-        var routes = Book.Load(Stops[0]).Cells.Single(cell => cell.Source.Contains($"# {SymptomRoute.Heading}"));
+        var routes = Book.Load(Stops[0]).Cells.Single(cell => cell.Source.Contains($"# {SymptomRoute.Heading}")).Source;
 
-        Assert.Equal(Stops, LinksIn(routes.Source, MarkdownLink()).Take(Stops.Count));
+        Assert.Equal(Stops, LinksIn(routes, MarkdownLink()).Take(Stops.Count));
+        Assert.Equal(OptionalChapters, Stops.Where(stop => routes.Contains($"]({stop}) (optional)")));
     }
 
-    [Fact]
-    public void Chapters_OnTheRouteAndNoOthers_SayWhichStopIsNext()
+    [Theory]
+    [MemberData(nameof(Book.Chapters), MemberType = typeof(Book))]
+    public void Chapter_AfterItsCorePath_SaysWhichStopIsNext(string chapter)
     {
-        var said =
-            from chapter in Book.Chapters.Select(row => row.Data)
-            from cell in Book.Load(chapter).Cells
-            from sentence in NextSentence().Matches(cell.Source)
-            select $"{chapter} {sentence.Groups["link"]}";
+        var cells = Book.Load(chapter).Cells.Select(cell => cell.Source).ToList();
+        var introduction = cells.Single(cell => cell.Split('\n').Contains("## Going deeper"));
 
-        Assert.Equal(Stops.Zip(Stops.Skip(1), (stop, next) => $"{stop} {next}").Order(StringComparer.Ordinal), said);
+        // The last chapter leads a reader who took it early back to where they left off.
+        var from = Entries.SingleOrDefault(entry => entry.AlsoLeadsTo == chapter)?.File ?? chapter;
+        var next = Stops.SkipWhile(stop => stop != from).Skip(1).First(stop => IsOptional(from) || !IsOptional(stop));
+
+        Assert.Equal([next], LinksIn(introduction, NextSentence()));
+        Assert.Single(cells, NextSentence().IsMatch);
+        if (CoursePart.Find(chapter)!.AlsoLeadsTo is { } offer)
+            Assert.Contains(offer, LinksIn(introduction, MarkdownLink()));
     }
 
     [Fact]
@@ -83,6 +93,8 @@ public sealed partial class RecommendedRouteTests
     internal static IEnumerable<string> Route(string shop) =>
         CoursePart.All.SelectMany(part => part.EndsInShop ? part.Chapters.Append(shop) : part.Chapters);
 
+    private static bool IsOptional(string stop) => CoursePart.Find(stop)?.IsOptional == true;
+
     private static IReadOnlyList<string> LinksIn(string text, Regex pattern) =>
         [.. pattern.Matches(text).Select(match => match.Groups["link"].Value)];
 
@@ -98,6 +110,6 @@ public sealed partial class RecommendedRouteTests
     [GeneratedRegex("\"(?:prev|previous|next)\" href=\"(?<link>[^\"]+)", RegexOptions.NonBacktracking)]
     private static partial Regex Neighbor();
 
-    [GeneratedRegex(@"On the recommended route, \[[^]]+\]\((?<link>[^)]+)\) is next", RegexOptions.NonBacktracking)]
+    [GeneratedRegex(@"\]\((?<link>[^)]+)\) is next", RegexOptions.NonBacktracking)]
     private static partial Regex NextSentence();
 }

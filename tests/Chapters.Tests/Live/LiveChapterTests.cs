@@ -14,9 +14,15 @@ public sealed class LiveChapterTests(LiveEngine engine)
 {
     private const int PhoneWidth = 390;
 
-    // Most readers take the first part, so it runs every night. Chapter 00 always stays, because a theory needs data.
+    // Most readers take the fundamentals and On call, so those run every night.
+    // Chapter 00 always stays, because a theory needs data.
     public static TheoryData<string> OtherChapters =>
-        [.. CoursePart.All[0].Chapters.Except(Rotation.Chapters.Skip(1).Select(row => row.Data)), Book.Tour];
+    [
+        .. CoursePart.All[0].Entries.Where(entry => !entry.IsOptional).Select(entry => entry.File)
+            .Append("18-on-call.ipynb")
+            .Except(Rotation.Chapters.Skip(1).Select(row => row.Data)),
+        Book.Tour,
+    ];
 
     [Fact]
     public async Task FirstChapter_ReadRunBrokenAndSolved_WorksAlsoAfterAReloadWithoutANetwork()
