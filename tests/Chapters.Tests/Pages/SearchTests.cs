@@ -54,6 +54,9 @@ public sealed class SearchTests(WrittenBook book, FrozenBook frozen)
         {
             ("two users overwrite each other's changes", "lost updates"),
             ("cron job runs on two servers at the same time", "distributed locks"),
+            ("the nightly job ran on two servers at once", "locks"),
+            ("two people bought the last item and stock went negative", "lost updates"),
+            ("a bad message blocks the queue", "poison"),
             ("one shard is much busier than the others", "hot keys"),
             ("customer got the same email twice", "idempotency"),
             ("two transactions wait for each other forever", "deadlocks"),
