@@ -96,13 +96,15 @@ public sealed class RepairedShopTests
         var purchase = ann.NewPurchase() with { Card = "visa" };
         _ = (world.ServerA, world.ServerB);
         world.Steps.PauseBefore(step => step is { Actor: "Ann", Kind: StepKind.Call });
-        ann.Buy(purchase);
+        var checkout = ann.StartBuying(purchase);
+        world.Wait(TimeSpan.FromSeconds(1));
 
         world.Network.Break(Service.Payments, Fault.Fails(400), containing: "visa");
         world.Scheduler.Leap(TimeSpan.FromMinutes(2));
         Assert.Equal(201, bob.Buy(bob.NewPurchase() with { Card = "amex" }).Status);
         world.Network.HealAll();
         world.Steps.Resume();
+        ann.Await(checkout);
 
         world.RequireBooksBalance(Ledgers.All);
         Assert.Equal("Paid", world.StatusOf(purchase));
