@@ -25,6 +25,9 @@ internal sealed class Canvas(double width)
     private const int MaxTitleLength = 200;
     private const int FrameMs = 200;
 
+    /// <summary>The room for a sentence's number.</summary>
+    private const double Indent = 28;
+
     private static readonly CultureInfo Invariant = CultureInfo.InvariantCulture;
 
     private readonly StringBuilder _shapes = new();
@@ -39,6 +42,10 @@ internal sealed class Canvas(double width)
     public double Width => width;
 
     public Markers Markers { get; } = new();
+
+    /// <summary>Measures what <see cref="Sentence"/> draws.</summary>
+    public static double HeightOf(NumberedSentence sentence, double maxWidth) =>
+        Font.Body.Wrap(sentence.Text, maxWidth - Indent).Count * Font.Body.LineHeight;
 
     /// <summary>Draws the title and a line on how to read the diagram, and returns the y below them.</summary>
     public double Heading(string title, string howToRead)
@@ -90,7 +97,8 @@ internal sealed class Canvas(double width)
         var (number, text, isFault) = sentence;
         Markers.AddText("sentence", text, number, isFault);
         Badge(new(corner.X + (BadgeSize / 2), corner.Y + 9), number);
-        return Paragraph(corner with { X = corner.X + 28 }, maxWidth - 28, text, Font.Body, isFault ? Hue.Fault.Line : null);
+        var ink = isFault ? Hue.Fault.Line : null;
+        return Paragraph(corner with { X = corner.X + Indent }, maxWidth - Indent, text, Font.Body, ink);
     }
 
     /// <summary>Draws a verdict, in bold, or a remark below the picture, and returns the y below it.</summary>
@@ -206,6 +214,14 @@ internal sealed class Canvas(double width)
     }
 
     public void EndFilm() => _shapes.Append("</g>\n");
+
+    /// <summary>Draws a film that the image doesn't show, and that a page shows instead of it on a phone.</summary>
+    public void ForPhones(Action draw)
+    {
+        _shapes.Append("<metadata data-narrow=\"1\">\n");
+        draw();
+        _shapes.Append("</metadata>");
+    }
 
     /// <summary>Draws shapes that a film shows from some beat on. If they go again, the still hides them.</summary>
     public void Cue(int from, int? until, Motion? motion, Action draw)

@@ -41,22 +41,28 @@ internal sealed class Board(PickedRun run, Diagram picture, AttackOptions option
     {
         var arrow = _map.ArrowOf(message.Flight)!;
         var text = $"{message.Quote} from {message.From} to {message.To}, at {Words.Time(message.SentAt)}";
-        return new(arrow.IsFaint ? OnFaintArrow : OnArrow, text, message.SentAt, arrow.Path, [.. _menu.On(message)])
+        var kind = arrow.IsFaint ? OnFaintArrow : OnArrow;
+        return new(kind, text, message.SentAt, arrow.Path, [.. _menu.On(message)])
         {
-            OnMap = picture.MapLayout?.ArrowOf(message.Flight.Sent.Id) is { } onMap
-                ? new(onMap.Path, onMap.IsFaded ? null : new(onMap.Handle, MapSpace.HandleRadius), onMap.Label)
-                : null,
+            Group = string.Join(" ↔ ", _map.Lines.Where(line => line == message.From || line == message.To)),
+            OnMap = FindArrow(picture.MapLayout, message),
+            OnNarrowMap = FindArrow(picture.MapLayout?.Narrow, message),
         };
     }
+
+    private static MapSpot? FindArrow(MapLayout? map, NamedMessage message) =>
+        map?.ArrowOf(message.Flight.Sent.Id) is { } arrow
+            ? new(arrow.Path, arrow.IsFaded ? null : new(arrow.Handle, MapSpace.HandleRadius), arrow.Label)
+            : null;
+
+    private static MapSpot? FindBox(MapLayout? map, string node) =>
+        map?.BoxOf(node) is { } box ? new(new(box.Middle(), box.Middle()), Handle: null, box) : null;
 
     // A bar has a spot from each of its node's steps to the next. Faint steps count only if it has no others.
     private IEnumerable<ClickSpot> SpotsOf(string node, List<NamedMessage> drawn)
     {
         var labeled = PickMenu.StepsOf(node, drawn.Where(message => !_map.ArrowOf(message.Flight)!.IsFaint));
         var steps = labeled is [] ? PickMenu.StepsOf(node, drawn) : labeled;
-        var onMap = picture.MapLayout?.BoxOf(node) is { } box
-            ? new MapSpot(new(box.Middle(), box.Middle()), Handle: null, box)
-            : null;
         foreach (var (index, step) in steps.Index())
         {
             var at = step.TimeAt(node)!.Value;
@@ -64,7 +70,9 @@ internal sealed class Board(PickedRun run, Diagram picture, AttackOptions option
             var text = $"{node}, after it {(step.From == node ? "sends" : "gets")} {step.Quote} at {Words.Time(at)}";
             yield return new(OnBar, text, at, _map.PartOf(node, at, until), [.. _menu.After(node, step)])
             {
-                OnMap = onMap,
+                Group = $"Crash {node}",
+                OnMap = FindBox(picture.MapLayout, node),
+                OnNarrowMap = FindBox(picture.MapLayout?.Narrow, node),
             };
         }
     }
@@ -76,15 +84,22 @@ internal sealed class Board(PickedRun run, Diagram picture, AttackOptions option
     {
         public Handle? Handle { get; init; }
 
+        /// <summary>Gets what a long menu lists it under: its link or its node.</summary>
+        public required string Group { get; init; }
+
         public MapSpot? OnMap { get; init; }
+
+        public MapSpot? OnNarrowMap { get; init; }
 
         public JsonObject ToJson() => new()
         {
             ["kind"] = Kind,
             ["text"] = Text,
+            ["group"] = Group,
             ["line"] = ToJson(Line),
             ["handle"] = ToJson(Handle),
             ["onMap"] = OnMap is null ? null : ToJson(OnMap),
+            ["onNarrowMap"] = OnNarrowMap is null ? null : ToJson(OnNarrowMap),
             ["offers"] = new JsonArray([.. Offers.Select(ToJson)]),
         };
 

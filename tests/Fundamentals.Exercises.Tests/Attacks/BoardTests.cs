@@ -137,6 +137,23 @@ public sealed class BoardTests
         Assert.Matches("^Not in this run.*first attempt", view.Chips[0]);
     }
 
+    [Fact]
+    public void Spots_OfAMap_NameTheirLinkOrService_AndHaveAPlaceOnAPhone()
+    {
+        static void Pay(Simulation sim)
+        {
+            sim.AddDurableService("Bank", bank => bank.Map("charge", () => "receipt"));
+            sim.AddUser("Shop", shop => shop.Call<string>("Bank", "charge"));
+            sim.Never("pigs fly", () => false);
+            sim.RunFor(10.Seconds);
+        }
+
+        var view = new View(Pay, new() { Picture = new() { OpensOnMap = true, Order = ["Shop", "Bank"] } });
+
+        Assert.Equal(["Shop ↔ Bank", "Crash Bank"], view.Spots.Select(spot => $"{spot["group"]}").Distinct());
+        Assert.All(view.Spots, spot => Assert.InRange((int)spot["onNarrowMap"]!["box"]![0]!, 0, 390));
+    }
+
     private static string TextOf(JsonNode node) => $"{node["text"]}";
 
     private sealed class View

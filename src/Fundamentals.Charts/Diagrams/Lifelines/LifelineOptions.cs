@@ -13,8 +13,8 @@ public sealed record LifelineOptions
     public bool OpensOnMap { get; init; }
 
     /// <summary>
-    /// Gets where the nodes and clients stand on the map, so that they hold still from run to run. They count only if
-    /// every one that is drawn has a place. Default: none, so the map chooses.
+    /// Gets where the nodes and clients stand on the map, so that they hold still from run to run. The map finds a free
+    /// place for any that you leave out. Default: none, so the map chooses.
     /// </summary>
     /// <example><c>Places = [new("Ann", 0, 0), new("Primary", 1, 0), new("Replica", 1, 1)]</c></example>
     public IReadOnlyList<MapPlace> Places { get; init; } = [];

@@ -5,6 +5,7 @@ internal sealed class ActorBox
 {
     public const double UsualWidth = 140;
 
+    private const double MinWidth = 104;
     private const double MaxWidth = 200;
     private const double MinHeight = 48;
     private const double Inset = 6;
@@ -29,7 +30,7 @@ internal sealed class ActorBox
 
         var width = States.Max(each => WidthOf(each.State));
         var height = States.Max(each => HeightOf(each.State));
-        Box = new(0, 0, Math.Clamp(width, UsualWidth, MaxWidth), Math.Max(MinHeight, height));
+        Box = new(0, 0, Math.Clamp(width, MinWidth, MaxWidth), Math.Max(MinHeight, height));
     }
 
     public string Name { get; }
@@ -37,7 +38,16 @@ internal sealed class ActorBox
     /// <summary>Gets each state with the beat at which it begins.</summary>
     public List<(int Beat, ActorState State)> States { get; } = [];
 
-    public Box Box { get; set; }
+    /// <summary>Gets where it is. Until it has been moved, that's only the size that its text needs.</summary>
+    public Box Box { get; private set; }
+
+    /// <summary>Returns a copy in another place.</summary>
+    public ActorBox MoveTo(Box box)
+    {
+        var moved = (ActorBox)MemberwiseClone();
+        moved.Box = box;
+        return moved;
+    }
 
     public void Draw(Canvas canvas, ActorState state)
     {

@@ -72,6 +72,12 @@ internal sealed class Film
 
     public bool IsUser(string actor) => !Scene.Trace.Nodes.Contains(actor);
 
+    /// <summary>Lists the other end of each message that an actor sends or receives.</summary>
+    public IEnumerable<string> PeersOf(string actor) =>
+        from trip in Trips
+        where trip.From == actor || trip.To == actor
+        select trip.From == actor ? trip.To : trip.From;
+
     public bool IsActive(FaultSpan span, int beat) => span.Begin <= Beats[beat].At && !(span.End <= Beats[beat].At);
 
     // A user may need a few more messages before it acts on a harmful response.

@@ -16,6 +16,7 @@ internal sealed class Loop(int lastBeat)
     public static string Of(string image)
     {
         var svg = XElement.Parse(image, LoadOptions.PreserveWhitespace);
+        svg.Elements().Where(part => part.Name.LocalName == "metadata").Remove();
         var cues = svg.Descendants().Where(shape => shape.Attribute("data-from") is not null).ToList();
         if (cues is [])
         {
@@ -26,7 +27,6 @@ internal sealed class Loop(int lastBeat)
 
         var loop = new Loop(cues.Max(cue => (int)cue.Attribute("data-from")!));
         var rules = string.Join('\n', cues.Select(loop.Animate));
-        svg.Elements().Where(part => part.Name.LocalName == "metadata").Remove();
         var style = $"@media (prefers-reduced-motion: no-preference) {{\n{rules}\n}}";
         svg.Add(new XElement(svg.Name.Namespace + "style", style));
         return svg.ToString(SaveOptions.DisableFormatting).ReplaceLineEndings("\n");

@@ -12,6 +12,7 @@ internal sealed class MapArrow
     private const double LabelHeight = 20;
     private const double LineHeight = 14;
     private const double MaxLineWidth = 140;
+    private const double MaxCompactWidth = 70;
 
     private readonly Hue _hue;
     private readonly List<string> _lines;
@@ -19,13 +20,12 @@ internal sealed class MapArrow
     /// <summary>What became of it, unless it simply arrived.</summary>
     private readonly string? _fate;
 
-    public MapArrow(Film film, Trip trip, Leg path)
+    public MapArrow(Film film, Trip trip, Leg path, bool isCompact)
     {
         Trip = trip;
         IsFaded = trip.Lands is not null && !IsStruck && (Hop.IsLate || film.Waits.IsUnneeded(Hop));
         _hue = HueOf(Hop, film.Scene);
-        var lineCount = Font.Value.WidthOf(Hop.Label) > MaxLineWidth ? 2 : 1;
-        _lines = Caption.Split(Hop.Label, lineCount).ConvertAll(line => Font.Value.Fit(line, MaxLineWidth));
+        _lines = Wrap(Hop.Label, isCompact).ConvertAll(line => Font.Value.Fit(line, MaxLineWidth));
         _fate = FindFate(film.Waits) is { } fate ? Font.Small.Fit(fate, MaxLineWidth) : null;
         Path = trip.Lands is null || IsLost ? new(path.From, path.From.Toward(path.To, Partway)) : path;
         Label = MeasureLabel(default, _fate);
@@ -88,6 +88,15 @@ internal sealed class MapArrow
 
         if (fate is not null)
             canvas.CenteredText(middle, fate, Font.Small, IsStruck ? Hue.Fault.Line : Ink.Quiet);
+    }
+
+    private static List<string> Wrap(string label, bool isCompact)
+    {
+        if (Font.Value.WidthOf(label) <= (isCompact ? MaxCompactWidth : MaxLineWidth))
+            return [label];
+        var arguments = label.IndexOf('(', StringComparison.Ordinal);
+        var isEvenSplit = arguments > label.Length / 3 && arguments < label.Length * 2 / 3;
+        return isCompact && isEvenSplit ? [label[..arguments].TrimEnd(), label[arguments..]] : Caption.Split(label, 2);
     }
 
     // A message that changes nothing still has the color of the value that it names.

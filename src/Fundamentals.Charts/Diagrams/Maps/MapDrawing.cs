@@ -36,8 +36,29 @@ internal sealed class MapDrawing
 
     private Diagram Draw(List<Callout> told)
     {
-        var clock = new Spot(Canvas.Margin, _layout.Area.Bottom + 10);
-        _canvas.BeginFilm(_layout.Area with { Height = clock.Y + 10 - _layout.Area.Top });
+        var bottom = DrawFilm();
+        if (_layout.Narrow is { } narrow)
+            _canvas.ForPhones(() => new MapDrawing(_canvas, narrow).DrawFilm());
+        foreach (var (at, text) in _film.Beats)
+            _canvas.Markers.AddText("beat", $"{Words.Time(at)}: {(text is "" ? "The run begins." : text)}");
+        _canvas.EndPicture(bottom);
+        var y = DrawSentences(bottom - 2);
+        if (SceneText.Untold(_film.Scene, told) is { } untold)
+            y = _canvas.Note(y - 4, untold, isHarm: true);
+        var diagram = _canvas.ToDiagram(y - 14, [Describe()]);
+        diagram.MapLayout = _layout;
+        return diagram;
+    }
+
+    /// <summary>Draws the part that plays, and returns the y below it.</summary>
+    private double DrawFilm()
+    {
+        var area = _layout.Area;
+        var omissions = ListOmissions().ToList();
+        if (!_layout.IsNarrow && omissions.Count > 1)
+            omissions = [string.Join(' ', omissions)];
+        var bottom = area.Bottom + 20 + (Math.Max(0, omissions.Count - 1) * Font.Small.LineHeight);
+        _canvas.BeginFilm(area with { Height = bottom - area.Top });
         DrawHomes();
         foreach (var span in _film.Scene.Faults)
             DrawPartition(span);
@@ -46,15 +67,9 @@ internal sealed class MapDrawing
         _layout.Arrows.ForEach(DrawLabel);
         foreach (var caption in _layout.Captions)
             Cue(((Line)caption.Subject).Beat, Last + 1, () => caption.Draw(_canvas, shift: 0));
-        DrawClock(clock);
+        DrawFooter(omissions);
         _canvas.EndFilm();
-        _canvas.EndPicture(clock.Y + 10);
-        var y = DrawSentences(clock.Y + 8);
-        if (SceneText.Untold(_film.Scene, told) is { } untold)
-            y = _canvas.Note(y - 4, untold, isHarm: true);
-        var diagram = _canvas.ToDiagram(y - 14, [Describe()]);
-        diagram.MapLayout = _layout;
-        return diagram;
+        return bottom;
     }
 
     /// <summary>Draws what is visible from one beat until just before another.</summary>
@@ -125,19 +140,16 @@ internal sealed class MapDrawing
         }
     }
 
-    private void DrawClock(Spot left)
+    private void DrawFooter(List<string> omissions)
     {
+        var clock = new Spot(_layout.Area.Left + 10, _layout.Area.Bottom + 10);
         foreach (var (index, beat) in _film.Beats.Index())
+            Cue(index, index + 1, () => _canvas.Text(clock, $"At {Words.Time(beat.At)}", Font.Value));
+        foreach (var (index, line) in omissions.Index())
         {
-            var time = Words.Time(beat.At);
-            _canvas.Markers.AddText("beat", $"{time}: {(beat.Text is "" ? "The run begins." : beat.Text)}");
-            Cue(index, index + 1, () => _canvas.Text(left, $"At {time}", Font.Value));
+            var left = _layout.Area.Right - 10 - Font.Small.WidthOf(line);
+            _canvas.Text(new(left, clock.Y + (index * Font.Small.LineHeight)), line, Font.Small, Ink.Quiet);
         }
-
-        var key = string.Join(' ', ListOmissions());
-        var keyLeft = _canvas.Width - Canvas.Margin - Font.Small.WidthOf(key);
-        if (key is not "")
-            _canvas.Text(left with { X = keyLeft }, key, Font.Small, Ink.Quiet);
     }
 
     private IEnumerable<string> ListOmissions()

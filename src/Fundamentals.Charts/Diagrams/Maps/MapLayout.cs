@@ -12,34 +12,33 @@ internal sealed class MapLayout
     private const int MaxAttempts = 4;
     private const double MinArrowLength = 50;
 
-    // Between the middles of the top and the bottom row, and at most between two rows.
-    private const double MaxSpan = 216;
-    private const double MaxRowPitch = 170;
+    // On a phone, labels keep a finger apart if there is room for that.
+    private static readonly double[] NarrowLabelGaps = [12, 0];
 
-    /// <summary>From the picture's edge to the middle of its first or last row.</summary>
-    private const double RowMargin = 48;
+    private readonly FloorPlan _plan;
 
-    private MapLayout(Film film, double top)
+    private MapLayout(Film film, IReadOnlyList<MapPlace> places, FloorPlan plan, bool isNarrow)
     {
         Film = film;
-        var chosen = film.Scene.Options.Places;
-        var placesEveryone = film.Scene.Lines.TrueForAll(name => chosen.Any(place => place.Name == name));
-        Places = placesEveryone ? chosen : Seating.Choose(film);
-        Actors = film.Scene.Lines.ConvertAll(name => new ActorBox(film, name));
-        var span = Math.Min(MaxSpan, MaxRowPitch * (Places.Max(place => place.Row) - Places.Min(place => place.Row)));
-        Area = new(Canvas.Margin / 2, top, Canvas.UsualWidth - Canvas.Margin, span + (2 * RowMargin));
-        Actors.ForEach(actor => actor.Box = PlaceBox(actor, span));
+        Places = places;
+        IsNarrow = isNarrow;
+        _plan = plan;
     }
 
     public Film Film { get; }
 
     public IReadOnlyList<MapPlace> Places { get; }
 
-    public Box Area { get; }
+    public bool IsNarrow { get; }
 
-    public List<ActorBox> Actors { get; }
+    /// <summary>Gets the same map laid out for a phone, or null if it doesn't fit one.</summary>
+    public MapLayout? Narrow { get; private set; }
 
-    public List<MapArrow> Arrows { get; } = [];
+    public Box Area => _plan.Area;
+
+    public List<ActorBox> Actors => _plan.Actors;
+
+    public List<MapArrow> Arrows { get; private set; } = [];
 
     /// <summary>Gets the sentences in the picture, and the bare numbers of those that had no room there.</summary>
     public List<Caption> Captions { get; } = [];
@@ -54,8 +53,14 @@ internal sealed class MapLayout
             || film.Trips.CountBy(trip => trip.Link).Any(link => link.Value > MaxPerLink);
         if (film.Trips is [] || isTangled || film.HidesCause)
             return null;
-        var layout = new MapLayout(film, top);
-        return layout.HasRoomForBoxes() && layout.TryAddArrows() && layout.TryAddText() ? layout : null;
+        var actors = scene.Lines.ConvertAll(name => new ActorBox(film, name));
+        var layout = Seating.List(film)
+            .Select(places => new MapLayout(film, places, FloorPlan.Of(film, actors, places, top), isNarrow: false))
+            .FirstOrDefault(wide => wide.TryFill());
+        layout?.Narrow = new NarrowPlan(film, actors, layout.Places).List()
+            .Select(plan => new MapLayout(film, layout.Places, plan, isNarrow: true))
+            .FirstOrDefault(narrow => narrow.TryFill());
+        return layout;
     }
 
     public Box BoxOf(string actor) => Actors.Find(box => box.Name == actor)!.Box;
@@ -92,59 +97,33 @@ internal sealed class MapLayout
         return isWhole && isWanted && scene.Lines.Count <= MaxActors;
     }
 
-    private static double ShareOf(double value, IEnumerable<double> all)
+    // Labels are broken into two lines only if they have no room otherwise.
+    private bool TryFill() => _plan.HasRoomForBoxes
+        && RouteArrows() is { } paths
+        && (TryAddLabels(paths, isCompact: false) || TryAddLabels(paths, isCompact: true));
+
+    private Leg[]? RouteArrows()
     {
-        var least = all.Min();
-        var most = all.Max();
-        return most > least ? (value - least) / (most - least) : 0.5;
+        var paths = Ports.Route(Film.Trips, BoxOf, IsNarrow);
+        var isBlocked = Array.Exists(
+            paths, path => path.Length < MinArrowLength || Actors.Exists(actor => path.Crosses(actor.Box)));
+        return isBlocked ? null : paths;
     }
 
-    // A box that needs more width grows away from the picture's edge.
-    private Box PlaceBox(ActorBox actor, double span)
+    private bool TryAddLabels(Leg[] paths, bool isCompact)
     {
-        var place = PlaceOf(actor.Name);
-        var across = ShareOf(place.Column, Places.Select(other => other.Column));
-        var down = ShareOf(place.Row, Places.Select(other => other.Row));
-        var height = Math.Max(actor.Box.Height, HeightForArrows(place));
-        var left = Canvas.Margin + (across * (Canvas.UsualWidth - (2 * Canvas.Margin) - actor.Box.Width));
-        return new(left, Area.Top + RowMargin + (down * span) - (height / 2), actor.Box.Width, height);
-    }
-
-    private double HeightForArrows(MapPlace own)
-    {
-        var sides = Film.Trips.Where(trip => trip.From == own.Name || trip.To == own.Name)
-            .Select(trip => PlaceOf(trip.From == own.Name ? trip.To : trip.From))
-            .Where(other => other.Column != own.Column)
-            .CountBy(other => other.Column < own.Column);
-        var arrows = sides.Select(side => side.Value).DefaultIfEmpty().Max();
-        return Math.Min(2 * (RowMargin - 1), Ports.HeightFor(arrows));
-    }
-
-    private MapPlace PlaceOf(string actor) => Places.First(place => place.Name == actor);
-
-    private bool HasRoomForBoxes() => Actors.TrueForAll(actor =>
-        Area.Holds(actor.Box) && !Actors.Exists(other => other != actor && other.Box.Meets(actor.Box.Grow(4))));
-
-    private bool TryAddArrows()
-    {
-        var paths = Ports.Route(Film.Trips, BoxOf);
-        foreach (var (trip, path) in Film.Trips.Zip(paths))
-        {
-            if (path.Length < MinArrowLength || Actors.Exists(actor => path.Crosses(actor.Box)))
-                return false;
-            Arrows.Add(new(Film, trip, path));
-        }
-
-        return true;
+        Arrows = [.. Film.Trips.Zip(paths, (trip, path) => new MapArrow(Film, trip, path, isCompact))];
+        var gaps = IsNarrow ? NarrowLabelGaps : [0];
+        return gaps.Select(PlaceLabels).OfType<MapSpace>().FirstOrDefault() is { } space && TryAddCaptions(space);
     }
 
     // The largest label goes first, and one that finds no room goes first in the next attempt.
-    private MapSpace? PlaceLabels()
+    private MapSpace? PlaceLabels(double gap)
     {
         var order = Arrows.OrderByDescending(arrow => arrow.Label.Width * arrow.Label.Height).ToList();
         for (var attempt = 0; attempt < MaxAttempts; attempt++)
         {
-            var space = new MapSpace(Area, Actors.Select(actor => actor.Box), Arrows);
+            var space = new MapSpace(Area, Actors.Select(actor => actor.Box), Arrows, gap);
             if (order.Find(arrow => !space.TryPlace(arrow)) is not { } homeless)
                 return space;
             order.Remove(homeless);
@@ -154,25 +133,24 @@ internal sealed class MapLayout
         return null;
     }
 
-    private bool TryAddText()
+    // A phone has every sentence below the picture, so a number without room is no reason to give up.
+    private bool TryAddCaptions(MapSpace space)
     {
-        if (PlaceLabels() is not { } space)
-            return false;
-        foreach (var (index, line) in Film.Lines.Index())
-        {
-            if (SubjectOf(line) is not { } subject)
-                return false;
+        Captions.Clear();
+        Captions.AddRange(Film.Lines.Select((line, index) => PlaceCaption(space, line, index + 1)).OfType<Caption>());
+        return IsNarrow || Captions.Count == Film.Lines.Count;
+    }
 
-            // Between crowded arrows there is no room, but there may be some where the message ends.
-            var receiver = line.Callout.Subject is Hop hop ? BoxOf(hop.Message.To) : subject;
-            var caption = space.PlaceSentence(line, index + 1, subject)
-                ?? space.PlaceSentence(line, index + 1, receiver)
-                ?? space.PlaceNumber(line, index + 1, subject);
-            if (caption is null)
-                return false;
-            Captions.Add(caption);
-        }
+    private Caption? PlaceCaption(MapSpace space, Line line, int number)
+    {
+        if (SubjectOf(line) is not { } subject)
+            return null;
 
-        return true;
+        // Between crowded arrows there is no room, but there may be some where the message ends.
+        var receiver = line.Callout.Subject is Hop hop ? BoxOf(hop.Message.To) : subject;
+        var sentence = IsNarrow
+            ? null
+            : space.PlaceSentence(line, number, subject) ?? space.PlaceSentence(line, number, receiver);
+        return sentence ?? space.PlaceNumber(line, number, subject) ?? space.PlaceNumber(line, number, receiver);
     }
 }

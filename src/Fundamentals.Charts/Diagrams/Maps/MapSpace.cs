@@ -4,7 +4,8 @@ namespace Fundamentals.Charts.Diagrams;
 /// <param name="area">What everything must stay inside.</param>
 /// <param name="boxes">The nodes and users.</param>
 /// <param name="arrows">The messages.</param>
-internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> arrows)
+/// <param name="labelGap">How much more room to leave between two labels.</param>
+internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> arrows, double labelGap)
 {
     /// <summary>The radius of the circle that an attack draws on a label's edge, with its outline.</summary>
     public const double HandleRadius = 8;
@@ -25,6 +26,7 @@ internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> 
     private static readonly double[] SentenceDistances = [8, 26, 50];
 
     private readonly List<Box> _taken = [.. boxes, .. arrows.Select(arrow => arrow.Tip)];
+    private readonly List<Box> _spacedLabels = [];
 
     /// <summary>Puts a label where it covers the fewest other arrows, or returns false if there is no room.</summary>
     public bool TryPlace(MapArrow arrow) => Array.Exists(Lifts, lift => TryPlace(arrow, lift));
@@ -99,7 +101,7 @@ internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> 
             var handle = new Spot(anchor <= 0.5 ? label.Left : label.Right, label.Middle().Y);
             var left = Math.Min(label.Left, handle.X - HandleRadius);
             var footprint = label with { Left = left, Width = width + HandleRadius };
-            if (!IsFree(footprint))
+            if (!IsFree(footprint) || _spacedLabels.Exists(footprint.Meets))
                 continue;
             var covered = CountArrowsUnder(footprint, except: arrow);
             if (covered >= fewest)
@@ -114,6 +116,8 @@ internal sealed class MapSpace(Box area, IEnumerable<Box> boxes, List<MapArrow> 
         if (fewest == int.MaxValue)
             return false;
         _taken.Add(best);
+        if (labelGap > 0)
+            _spacedLabels.Add(best.Grow(Gap + labelGap));
         return true;
     }
 

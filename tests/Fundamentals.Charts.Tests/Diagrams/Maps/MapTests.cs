@@ -72,6 +72,66 @@ public sealed class MapTests
     }
 
     [Fact]
+    public void OnAPhone_EveryBeatHasTheSameBoxesAndLabels_InsideItsWidthAndApart()
+    {
+        var maps = SeededMaps().FindAll(run => run.Diagram.MapLayout!.Narrow is not null);
+
+        Assert.InRange(maps.Count, Seeds * 85 / 100, Seeds);
+        foreach (var (seed, _, diagram) in maps)
+        {
+            for (var beat = 0; beat < ShownMap.BeatsOf(diagram).Count; beat++)
+            {
+                var phone = new ShownMap(diagram, beat, onPhone: true);
+                var tiles = phone.Tiles;
+                Assert.Equal(WordsOf(new(diagram, beat)), WordsOf(phone));
+                Assert.True(tiles.TrueForAll(tile => tile.Box is { Left: >= 0, Right: <= 390 }), $"Seed {seed}");
+                Assert.All(tiles, tile => Assert.Single(tiles, other => other.Box.Meets(tile.Box)));
+            }
+        }
+
+        // A sentence starts with its number.
+        static IEnumerable<string> WordsOf(ShownMap map) =>
+            map.Tiles.Where(tile => !char.IsDigit(tile.Texts[0][0])).Select(tile => string.Join(' ', tile.Texts));
+    }
+
+    [Fact]
+    public void OnAPhone_TheCirclesOfAQuorumWrite_AreAFingerApart()
+    {
+        var map = Lifelines.Of(Run(Shop(["Paris", "Oslo", "Tokyo"], quorum: 3)), OnMap).MapLayout!.Narrow!;
+
+        var circles = map.Arrows.ConvertAll(arrow => arrow.Handle);
+
+        Assert.Equal(8, circles.Count);
+        Assert.All(circles, circle => Assert.Single(circles, other => new Leg(circle, other).Length < 28));
+    }
+
+    [Fact]
+    public void NodeWithoutAPlace_MovesNobodyElse()
+    {
+        MapPlace[] corners = [new("Ann", 0, 0), new("Paris", 0, 1), new("Tokyo", 1, 1), new("Bob", 1, 0)];
+        var options = OnMap with { Places = corners };
+
+        var before = new ShownMap(Lifelines.Of(Run(Shop(["Paris", "Tokyo"], quorum: 1)), options));
+        var after = new ShownMap(Lifelines.Of(Run(Shop(["Paris", "London", "Tokyo"], quorum: 1)), options));
+
+        Assert.Equal("new", after["London"].Texts[1]);
+        Assert.All(options.Places, at => Assert.Equal(before[at.Name].Box.Middle(), after[at.Name].Box.Middle()));
+    }
+
+    [Fact]
+    public void LinkThroughABox_MovesOnlyOneBox_InsteadOfLosingTheMap()
+    {
+        MapPlace[] inARow = [new("Ann", 0, 0), new("Paris", 1, 0), new("Oslo", 2, 0), new("Bob", 2, 1)];
+        var options = OnMap with { Places = inARow };
+        var sim = Run(Shop(["Paris", "Oslo"], quorum: 2));
+
+        var map = Lifelines.Of(sim, options).MapLayout;
+
+        Assert.NotNull(map);
+        Assert.Single(options.Places, given => map.Places.First(place => place.Name == given.Name) != given);
+    }
+
+    [Fact]
     public void SameSeed_GivesTheSameImage() =>
         Assert.Equal(Lifelines.Of(RandomShop(7), OnMap).Svg, Lifelines.Of(RandomShop(7), OnMap).Svg);
 

@@ -11,9 +11,11 @@ internal sealed class ShownMap
 
     /// <param name="diagram">A diagram that opens on its map.</param>
     /// <param name="beat">The beat, or null for the still picture.</param>
-    public ShownMap(Diagram diagram, int? beat = null)
+    /// <param name="onPhone">Whether to read its layout for phones.</param>
+    public ShownMap(Diagram diagram, int? beat = null, bool onPhone = false)
     {
-        var film = FilmOf(XElement.Parse(diagram.Svg));
+        var svg = XElement.Parse(diagram.Svg);
+        var film = FilmOf(onPhone ? svg.Elements().Single(part => part.Attribute("data-narrow") is not null) : svg);
         Assert.NotNull(film);
         _cues = [.. film.Elements().Where(cue => cue.Name.LocalName == "g" && IsVisible(cue, beat))];
     }
