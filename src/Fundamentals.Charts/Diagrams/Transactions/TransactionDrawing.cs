@@ -6,13 +6,14 @@ namespace Fundamentals.Charts.Diagrams;
 /// <param name="run">The run.</param>
 internal sealed class TransactionDrawing(TransactionRun run)
 {
-    private const double StepHeight = 28;
+    private const double StepHeight = 26;
     private const double HeaderHeight = 44;
     private const double Left = Canvas.Margin + 26;
     private const double Gap = 8;
     private const double ArrowRoom = 12;
     private const double MaxLaneWidth = 160;
-    private const double MinWidth = 520;
+    private const double SentenceGap = 14;
+    private const double MinSentenceWidth = 200;
 
     private readonly double _rowWidth = (2 * Gap) + run.Keys
         .SelectMany(key => Enumerable.Range(-1, run.Steps.Count + 1)
@@ -21,7 +22,12 @@ internal sealed class TransactionDrawing(TransactionRun run)
 
     private double _top;
 
-    public double Width => Math.Max(MinWidth, RowLeft(run.Keys.Count) + RuleWidth + Canvas.Margin);
+    /// <summary>Gets a value indicating whether the sentences fit beside the columns, which saves height.</summary>
+    public bool HasRoomForSentences => SentenceWidth >= MinSentenceWidth;
+
+    private double Right => RowLeft(run.Keys.Count) + RuleWidth;
+
+    private double SentenceWidth => Canvas.UsualWidth - Canvas.Margin - Right - SentenceGap;
 
     private double RuleWidth => run.Rule is null ? 0 : Math.Clamp(Font.Value.WidthOf(run.Rule.Name) + Gap, 72, 116);
 
@@ -55,6 +61,24 @@ internal sealed class TransactionDrawing(TransactionRun run)
         foreach (var (index, step) in numberedSteps.Index())
             canvas.Badge(new(Canvas.Margin + 10, Y(step + 0.5)), index + 1);
         return Y(run.Steps.Count + 1);
+    }
+
+    /// <summary>Draws each sentence level with its step, or as near as it can, and returns the y below them.</summary>
+    public double DrawBeside(Canvas canvas, List<(int Step, NumberedSentence Sentence)> sentences)
+    {
+        var bottom = Y(run.Steps.Count + 1);
+        var y = _top - HeaderHeight;
+        canvas.Panel(new(Canvas.Margin - 4, y, Right + 8 - Canvas.Margin, bottom - y));
+        var heights = sentences.ConvertAll(each => Canvas.HeightOf(each.Sentence, SentenceWidth) + Gap);
+        foreach (var (index, (step, sentence)) in sentences.Index())
+        {
+            var lowestTop = bottom + Gap - heights.Skip(index).Sum();
+            var top = Math.Max(y, Math.Min(Y(step) + 4, lowestTop));
+            y = canvas.Sentence(new(Right + SentenceGap, top), SentenceWidth, sentence) + Gap;
+            canvas.Markers.AddStep(new(sentence.Text, canvas.BadgeOf(sentence.Number), sentence.Number));
+        }
+
+        return Math.Max(bottom, y - Gap);
     }
 
     private double Y(double step) => _top + (step * StepHeight);

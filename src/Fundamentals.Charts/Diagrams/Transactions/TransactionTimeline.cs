@@ -36,11 +36,13 @@ public static class TransactionTimeline
         var run = new TransactionRun(db, rule);
         var story = new TransactionStory(run);
         var drawing = new TransactionDrawing(run);
-        var canvas = new Canvas(drawing.Width);
+        var canvas = new Canvas(Canvas.UsualWidth);
         var bottom = canvas.Heading(story.Title(), TransactionStory.HowToRead);
         var callouts = story.Callouts();
         bottom = drawing.Draw(canvas, bottom + 12, callouts.Select(callout => callout.Step));
-        bottom = NumberedSentence.Draw(canvas, bottom, callouts.ConvertAll(callout => callout.Sentence));
+        bottom = drawing.HasRoomForSentences
+            ? drawing.DrawBeside(canvas, callouts)
+            : NumberedSentence.Draw(canvas, bottom, callouts.ConvertAll(callout => callout.Sentence));
         var omitted = story.Omissions();
         if (omitted.Length > 0)
             bottom = canvas.Note(bottom, omitted);

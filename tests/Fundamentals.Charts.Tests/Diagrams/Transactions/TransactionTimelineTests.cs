@@ -51,6 +51,25 @@ public sealed class TransactionTimelineTests
     }
 
     [Fact]
+    public void Of_ThreeOrders_PutsTheSentencesBesideTheirSteps()
+    {
+        var db = new MultiVersionStore(Isolation.ReadCommitted, ("stock", 3));
+        foreach (var name in (string[])["Ann", "Bob", "Cleo"])
+        {
+            var order = db.Begin(name);
+            order.Write("stock", order.Read("stock") - 1);
+            order.TryCommit();
+        }
+
+        var svg = new SvgLayout(TransactionTimeline.Of(db));
+
+        var sentence = svg.Texts.Single(text => text.Value.StartsWith("Ann has read", StringComparison.Ordinal));
+        Assert.True(sentence.Left > svg["stock"].Right);
+        Assert.Equal(svg["commit"].Baseline, sentence.Baseline, tolerance: 2);
+        Assert.InRange(svg.Height, 0, 500);
+    }
+
+    [Fact]
     public void Of_ALongRun_SaysWhatItOmitsAndGivesNoVerdict()
     {
         var db = new MultiVersionStore(Isolation.Snapshot, ("a", 0), ("b", 0), ("c", 0), ("d", 0));
