@@ -100,8 +100,8 @@ internal sealed class MapCosts(IPage page, ILocator panel)
         if (await panel.Locator(".attack").CountAsync() > 0)
         {
             await PressAsync("button:text('Add a fault'):enabled");
-            await PressAsync(".menu button");
-            await PressAsync(".menu button");
+            while (await panel.Locator(".menu").IsVisibleAsync())
+                await PressAsync(".menu button");
         }
         else
         {

@@ -9,12 +9,12 @@ const spot = (kind: Spot["kind"], ...faults: string[]): Spot => ({
 });
 
 const CASES: [Spot[], string][] = [
-  [[spot("arrow", "Delay")], "Click a circle to delay its message."],
+  [[spot("arrow", "Delay")], "Click a circle, then choose to delay its message."],
   [[spot("arrow", "Delay"), spot("faint", "Loss", "Partition")],
-    "Click a circle to lose or delay its message, or to cut its link."],
+    "Click a circle, then choose to lose or delay its message, or to cut its link."],
   [[spot("arrow", "Crash"), spot("bar", "Crash")], "Click a service, or a square on its line, to crash it."],
   [[spot("arrow", "Duplicate"), spot("bar", "Crash")],
-    "Click a circle to repeat its message. Or click a service to crash it."],
+    "Click a circle, then choose to repeat its message. Or click a service to crash it."],
 ];
 
 for (const [spots, expected] of CASES) {

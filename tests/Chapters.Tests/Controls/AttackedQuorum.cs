@@ -41,6 +41,11 @@ internal static class AttackedQuorum
         await Expect(film.Locator("text:text-is('old'):visible")).ToHaveCountAsync(1);
         await Expect(panel.Locator(".beat")).ToContainTextAsync("Oslo receives");
 
+        // The arrows of the still picture aren't all there yet, so a click only brings that back.
+        await panel.Locator(".whole .spots").ClickAsync();
+        await Expect(film).ToBeHiddenAsync();
+        await Expect(panel.Locator(".menu")).ToBeHiddenAsync();
+
         await Button(panel, "Timeline").ClickAsync();
         await panel.Locator(".chip").ClickAsync();
         await panel.Locator("diagram-view:has(img[alt^='Without a fault']) .whole .on-arrow circle").First.WaitForAsync();

@@ -62,6 +62,21 @@ public sealed class DiagramViewTests(WrittenBook book)
     }
 
     [Fact]
+    public async Task Map_OnAPhone_HasReadableLabels_AndSteps()
+    {
+        var open = await book.OpenAsync("00-start-here.html", Phone);
+        var panel = open.Cell("cart-attack").Locator("control-panel");
+        var label = panel.Locator(".narrow .film text:text-is('cart?')");
+
+        await Expect(label).ToBeVisibleAsync();
+        Assert.True(await label.EvaluateAsync<bool>(
+            "text => text.getAttribute('font-size') * text.getScreenCTM().a >= 11"));
+        await Expect(Button(panel, "Enlarge")).ToHaveCountAsync(0);
+        await Button(panel, "Back").PressAsync("Home");
+        await Expect(label).ToBeHiddenAsync();
+    }
+
+    [Fact]
     public async Task Stepper_OfADiagramThatHasNothingToReveal_IsNotOffered()
     {
         var open = await book.OpenAsync("12-messages.html");

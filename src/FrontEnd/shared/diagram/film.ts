@@ -34,12 +34,15 @@ function motionOf(source: Element): Motion | undefined {
   return { until, at: growth ? grow : slide };
 }
 
+/** A position after the last beat, at which everything has come to rest. */
+export const AT_REST = Number.MAX_VALUE;
+
 export class Screen {
   readonly #cues: Cue[] = [];
   readonly #darkColors = new Map<string, string>();
   readonly #root: SVGElement;
 
-  constructor({ shapes, darkRules }: Film, layer: SVGElement) {
+  constructor({ shapes, darkRules }: Pick<Film, "shapes" | "darkRules">, layer: SVGElement) {
     for (const [, light, property, dark] of darkRules.matchAll(DARK_RULE)) {
       this.#darkColors.set(`${property}${light}`, dark!);
     }

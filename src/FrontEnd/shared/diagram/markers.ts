@@ -48,6 +48,8 @@ export interface Playback {
 export interface Film {
   /** Its shapes, each group with the beats at which it shows. They aren't safe to put on a page as they are. */
   shapes: Element;
+  /** The same run laid out for a phone, if it fits one. The image doesn't show it. */
+  narrow: { shapes: Element; box: Box } | undefined;
   /** The style sheet that gives each color's replacement on a dark page. */
   darkRules: string;
   /** What happens at each beat. The still image shows the last one. */
@@ -101,8 +103,16 @@ export function readSvg(text: string): Drawing | undefined {
 }
 
 function filmOf(svg: Element, beats: string[]): Film | undefined {
-  const shapes = svg.querySelector("g.film");
-  return shapes ? { shapes, darkRules: svg.querySelector("style")?.textContent ?? "", beats } : undefined;
+  const shapes = svg.querySelector(":scope > g.film");
+  if (!shapes) return undefined;
+  return { shapes, narrow: narrowOf(svg), darkRules: svg.querySelector("style")?.textContent ?? "", beats };
+}
+
+function narrowOf(svg: Element): Film["narrow"] {
+  const paper = svg.querySelector(`metadata[data-narrow="${VERSION}"] > g.film > rect`);
+  if (!paper) return undefined;
+  const box = boxOf(["x", "y", "width", "height"].map((name) => paper.getAttribute(name)).join(" "));
+  return { shapes: paper.parentElement!, box };
 }
 
 function playbackOf(svg: Element, captions: string[]): Playback | undefined {

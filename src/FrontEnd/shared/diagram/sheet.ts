@@ -3,6 +3,7 @@ import { button, type Content, element } from "../../dom";
 import { Screen } from "./film";
 import { Frame } from "./frame";
 import type { Drawing, Film, Passage, Playback, Step } from "./markers";
+import { NarrowMap } from "./narrow-map";
 import type { Playable } from "./pace";
 import { Player } from "./player";
 import { Projector } from "./projector";
@@ -16,6 +17,7 @@ export class Sheet {
   readonly playable: Playable | undefined;
   readonly #zoom = button("Enlarge", () => this.#toggleZoom(), { className: "zoom", hidden: true });
   readonly #frames: Frame[];
+  readonly #narrow: NarrowMap | undefined;
 
   /** @param image What shows the picture at `src`, with its alt text. */
   constructor(readonly drawing: Drawing, src: string, image: Content) {
@@ -23,7 +25,10 @@ export class Sheet {
     const still = drawing.playback?.still;
     const cover = still ? [element("img", { src: still, alt: "", className: "still" })] : [];
     const whole = new Frame({ x: 0, y: 0, width: drawing.width, height: drawing.height }, image, ...cover);
-    const parts = drawing.parts.map((part) => Frame.cropping(part, drawing, still ?? src));
+    this.#narrow = drawing.film?.narrow && new NarrowMap(drawing.film.narrow, drawing.film.darkRules);
+    const parts = this.#narrow
+      ? [this.#narrow.frame]
+      : drawing.parts.map((part) => Frame.cropping(part, drawing, still ?? src));
     this.#frames = [whole, ...parts];
     for (const frame of this.#frames) frame.root.addEventListener("click", (event) => this.#tap(frame, event));
     whole.root.classList.add("whole");
@@ -36,8 +41,23 @@ export class Sheet {
     this.root.append(stackedText(drawing.above), whole.root, stack, this.controls, stackedText(drawing.below));
   }
 
+  /** Whether a map shows an earlier moment than its still picture. */
+  get isRewound(): boolean {
+    return this.root.classList.contains("rewound");
+  }
+
+  /** Those that have the image's coordinates. */
+  get #imageFrames(): Frame[] {
+    return this.#frames.filter((frame) => frame !== this.#narrow?.frame);
+  }
+
+  /** Takes a map to its still picture. */
+  skipToEnd(): void {
+    if (this.playable instanceof Projector) this.playable.press("End");
+  }
+
   show(step: Step | undefined): void {
-    for (const frame of this.#frames) frame.show(step);
+    for (const frame of this.#imageFrames) frame.show(step);
   }
 
   addLayers(): SVGSVGElement[] {
@@ -69,12 +89,13 @@ export class Sheet {
   }
 
   #addProjector(film: Film): Projector {
-    const layers = this.addLayers();
+    const layers = this.#imageFrames.map((frame) => frame.addLayer());
     // Most maps are never played, so their shapes are copied only when they're needed.
     let screens: Screen[] | undefined;
     const projector = new Projector(film.beats, (position) => {
       screens ??= layers.map((layer) => new Screen(film, layer));
       for (const screen of screens) screen.show(position);
+      this.#narrow?.show(position);
       this.root.classList.toggle("rewound", position !== undefined);
     });
     this.controls.prepend(...projector.buttons, projector.caption);

@@ -19,13 +19,32 @@ export interface Place {
 export interface Spot extends Place {
   kind: "arrow" | "faint" | "bar";
   text: string;
+  /** What a long menu lists it under: its link or its node. */
+  group?: string;
   offers: Offer[];
   onMap?: Place | null;
+  onNarrowMap?: Place | null;
 }
 
 /** Lists the spots that a map shows, with their places there. */
-export function placeOnMap(spots: Spot[]): Spot[] {
-  return spots.flatMap((spot) => spot.onMap ? [{ ...spot, ...spot.onMap }] : []);
+export function placeOnMap(spots: Spot[], map: "onMap" | "onNarrowMap"): Spot[] {
+  return spots.flatMap((spot) => spot[map] ? [{ ...spot, ...spot[map] }] : []);
+}
+
+/** A menu's entry that leads to one spot, or to a choice among several. */
+export interface Choice {
+  text: string;
+  spots: Spot[];
+}
+
+const MAX_CHOICES = 8;
+
+/** Gives each spot an entry, or each link and node if that would be too many to read. */
+export function choicesOf(spots: Spot[]): Choice[] {
+  const groups = [...new Set(spots.map(({ group }) => group))];
+  return spots.length > MAX_CHOICES && groups.length > 1
+    ? groups.map((group) => ({ text: group!, spots: spots.filter((spot) => spot.group === group) }))
+    : spots.map((spot) => ({ text: spot.text, spots: [spot] }));
 }
 
 /** The circle or square that invites a click. */

@@ -26,20 +26,20 @@ function drawHandle(mark: SVGElement, { kind, handle }: Spot, scale: number): vo
 export class Handles {
   /** The view of the diagram that they are on. */
   readonly drawing: Drawing;
-  readonly #spots: Spot[];
   readonly #marks: [Spot, SVGElement][] = [];
 
   /** @param isInviting Whether the handles pulse, to draw the first click. */
   constructor(
-    view: DiagramView,
+    private readonly view: DiagramView,
     offered: Spot[],
     isInviting: boolean,
     private readonly onClick: (spots: Spot[], event: MouseEvent) => void,
     private readonly isBusy: () => boolean,
   ) {
     this.drawing = view.drawing!;
-    const spots = this.#spots = this.drawing.film ? placeOnMap(offered) : offered;
     for (const layer of view.addLayers()) {
+      const map = layer.closest(".narrow") ? "onNarrowMap" : "onMap";
+      const spots = this.drawing.film ? placeOnMap(offered, map) : offered;
       layer.classList.add("spots");
       layer.classList.toggle("inviting", isInviting);
       const marks = spots.map((spot) => this.#mark(spot));
@@ -48,7 +48,7 @@ export class Handles {
       const resize = (): void => marks.forEach((mark, index) => drawHandle(mark, spots[index]!, scaleOf(layer)));
       resize();
       new ResizeObserver(resize).observe(layer.parentElement!);
-      this.#listen(layer);
+      this.#listen(layer, spots);
     }
   }
 
@@ -71,9 +71,9 @@ export class Handles {
     return mark;
   }
 
-  #listen(layer: SVGSVGElement): void {
+  #listen(layer: SVGSVGElement, placed: Spot[]): void {
     layer.addEventListener("pointermove", (event) => {
-      const spots = this.#find(layer, event);
+      const spots = this.view.isRewound ? [] : this.#find(layer, placed, event);
       layer.classList.toggle("pointing", spots.length > 0);
       if (!this.isBusy()) this.light(spots);
     });
@@ -81,20 +81,22 @@ export class Handles {
       if (!this.isBusy()) this.light([]);
     });
     layer.addEventListener("click", (event) => {
-      const spots = this.#find(layer, event);
-      if (spots.length === 0) return;
+      const spots = this.#find(layer, placed, event);
+      if (spots.length === 0 && !this.view.isRewound) return;
       // The diagram would enlarge itself.
       event.stopPropagation();
-      this.onClick(spots, event);
+      // The spots belong to the still picture, whose arrows may not be drawn yet.
+      if (this.view.isRewound) this.view.skipToEnd();
+      else this.onClick(spots, event);
     });
   }
 
   // The box accounts for every zoom and transform around the layer, which getScreenCTM doesn't in all browsers.
-  #find(layer: SVGSVGElement, { clientX, clientY }: MouseEvent): Spot[] {
+  #find(layer: SVGSVGElement, placed: Spot[], { clientX, clientY }: MouseEvent): Spot[] {
     const { left, top, width } = layer.getBoundingClientRect();
     const area = layer.viewBox.baseVal;
     const scale = area.width / width;
     const point = { x: area.x + (clientX - left) * scale, y: area.y + (clientY - top) * scale };
-    return spotsNear(point, this.#spots, scaleOf(layer));
+    return spotsNear(point, placed, scaleOf(layer));
   }
 }

@@ -19,5 +19,6 @@ export function invitation({ spots }: Pick<Board, "spots">): string {
     kinds.has("Crash") && !hasBars && "crash a service there",
   ].filter((move) => move !== false);
   if (moves.length === 0) return "Click a service, or a square on its line, to crash it.";
-  return `Click a circle to ${moves.join(", or to ")}.${hasBars ? " Or click a service to crash it." : ""}`;
+  const crash = hasBars ? " Or click a service to crash it." : "";
+  return `Click a circle, then choose to ${moves.join(", or to ")}.${crash}`;
 }

@@ -17,12 +17,14 @@ export class Menu {
     return !this.root.hidden;
   }
 
-  /** @param at A point of the window. Without one, the menu opens in the picture's top right corner. */
+  /** @param at A point of the window. Without one, the menu is a strip over the picture's title. */
   open(title: string, items: HTMLElement[], at?: Point): void {
     this.root.ariaLabel = title;
     this.root.replaceChildren(element("p", { ariaHidden: "true" }, title), ...items);
     this.root.hidden = false;
-    this.#place(at);
+    this.root.classList.toggle("strip", !at);
+    this.root.style.left = this.root.style.top = "0";
+    if (at) this.#place(at);
     items[0]?.focus({ preventScroll: true });
     document.addEventListener("pointerdown", this.#closeIfOutside, true);
   }
@@ -39,15 +41,14 @@ export class Menu {
     if (!event.composedPath().includes(this.root)) this.close();
   };
 
-  #place(at: Point | undefined): void {
+  #place(at: Point): void {
     const { root } = this;
     const area = root.parentElement!;
     const box = area.getBoundingClientRect();
     // The presenter view scales its slides.
     const scale = box.width / area.offsetWidth;
-    root.style.left = "0";
-    const wantedLeft = at ? (at.x - box.left) / scale + MARGIN : Infinity;
-    const wantedTop = at ? (at.y - box.top) / scale + MARGIN : 0;
+    const wantedLeft = (at.x - box.left) / scale + MARGIN;
+    const wantedTop = (at.y - box.top) / scale + MARGIN;
     const lowestBottom = Math.min(area.offsetHeight, (innerHeight - box.top) / scale);
     root.style.left = `${Math.max(0, Math.min(wantedLeft, area.offsetWidth - root.offsetWidth - MARGIN))}px`;
     root.style.top = `${Math.max(0, Math.min(wantedTop, lowestBottom - root.offsetHeight))}px`;
@@ -60,7 +61,7 @@ export class Menu {
     if (!event.ctrlKey && !event.metaKey) event.stopPropagation();
     const items = [...this.root.querySelectorAll<HTMLElement>("button, pre")];
     const position = items.indexOf(event.target as HTMLElement);
-    const step = { ArrowDown: 1, ArrowUp: -1, Tab: event.shiftKey ? -1 : 1 }[event.key];
+    const step = { ArrowDown: 1, ArrowUp: -1, ArrowRight: 1, ArrowLeft: -1, Tab: event.shiftKey ? -1 : 1 }[event.key];
     if (event.key === "Escape") this.close();
     else if (step) items.at((position + step) % items.length)?.focus();
     else return;

@@ -4,7 +4,7 @@ import type { DiagramView } from "../../diagram/main";
 import { setText } from "../map";
 import type { Moves } from "../moves";
 import { type Feedback, Role, symbolOf } from "../role";
-import type { Board, Chip, Point, Spot } from "./board";
+import { type Board, type Chip, choicesOf, type Point, type Spot } from "./board";
 import { Handles } from "./handles";
 import { invitation } from "./invitation";
 import { Menu } from "./menu";
@@ -138,11 +138,13 @@ export class AttackRow {
       const offers = only.offers.map(({ text, pick }) => button(text, () => this.#set([...this.#picks, pick])));
       return this.#menu.open(only.text, offers, at);
     }
-    const choices = spots.map((spot) => {
-      const light = (): void => this.#light([spot]);
-      return button(spot.text, () => this.#offer([spot], at), { onfocus: light, onpointerenter: light });
+    const choices = choicesOf(spots);
+    const buttons = choices.map((choice) => {
+      const light = (): void => this.#light(choice.spots);
+      return button(choice.text, () => this.#offer(choice.spots, at), { onfocus: light, onpointerenter: light });
     });
-    this.#menu.open("Which message or moment?", choices, at);
+    const title = choices.length < spots.length ? "Which link or service?" : "Which message or moment?";
+    this.#menu.open(title, buttons, at);
   }
 
   async #copyCode(): Promise<void> {

@@ -30,6 +30,11 @@ export const ATTACK_STYLES = `
 .menu button { display: block; width: 100%; font-size: 0.95em; text-align: left; border: 0; border-radius: 5px; }
 .menu :focus-visible { outline-offset: -3px; }
 .menu button:hover { background: var(--line); }
+.strip:not([hidden]) { display: flex; flex-wrap: wrap; align-items: center; gap: 0.25em; }
+.menu.strip { box-sizing: border-box; width: 100%; max-width: none; }
+.menu.strip button { width: auto; font-size: 0.85em; border: 1px solid var(--line); }
+.menu.strip pre { width: 100%; }
+@media (pointer: coarse) { .menu button { min-height: 36px; } }
 .still img { max-width: 100%; }
 /* Controls that stick would cover the arrows of a phone's picture. */
 @media (width < 46rem) { .inputs:has(.attack) { position: relative !important; top: 0 !important; } }
