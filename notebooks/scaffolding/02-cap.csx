@@ -139,7 +139,7 @@ Diagram DrawWorlds(Simulation a, Simulation b) => CaseDiagram.Of(
         + "messages in the two worlds", "The replicas show what they hold when the buyer asks.",
     DescribeWorld("World A: Ann doesn't buy", a), DescribeWorld("World B: Ann buys", b));
 
-// Lists a buyer's reads and writes, each from its requests until the buyer moves on.
+// Lists a buyer's reads and writes, each from its requests to the last response it waits for.
 IEnumerable<DurationBar> ListCalls(Simulation sim, Client buyer)
 {
     var events = sim.Trace.Events.Where(e => e.Node == buyer.Name).ToList();
@@ -148,11 +148,13 @@ IEnumerable<DurationBar> ListCalls(Simulation sim, Client buyer)
     foreach (var (index, call) in calls.Index())
     {
         var isLast = index == calls.Count - 1;
-        var end = isLast ? doneAt : calls[index + 1].Key;
+        var movesOnAt = isLast ? doneAt : calls[index + 1].Key;
         var requests = call.Select(e => e.Message!.Request).ToHashSet();
-        var newest = events
-            .Where(e => e.Kind == TraceKind.Deliver && e.At <= end)
+        var responses = events
+            .Where(e => e.Kind == TraceKind.Deliver && e.At <= movesOnAt)
             .Where(e => requests.Contains(e.Message!.Request))
+            .ToList();
+        var newest = responses
             .Select(e => e.Message!.Body)
             .OfType<Copy>()
             .MaxBy(copy => copy.Version);
@@ -165,6 +167,10 @@ IEnumerable<DurationBar> ListCalls(Simulation sim, Client buyer)
             var request => $"sends {request}",
         };
         var note = hasTimedOut ? "no majority" : "";
+        // A delay of the buyer's own comes after the call, and isn't part of it.
+        var waitsInVain = hasTimedOut || responses is []
+            || events.Exists(e => e.Kind == TraceKind.Timeout && e.At == movesOnAt);
+        var end = waitsInVain ? movesOnAt : responses[^1].At;
         yield return new($"{buyer.Name}, in {buyer.Home}", name, end, note)
         {
             From = call.Key,
