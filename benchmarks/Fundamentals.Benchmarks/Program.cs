@@ -75,6 +75,9 @@ switch (args)
     case ["verdict", var chromium, var book, .. var attacks]:
         await AttackCosts.PrintAsync(chromium, book, attacks);
         return;
+    case ["recorded", var chromium, var book, var otherBook]:
+        await RecordedMoveCosts.PrintAsync(chromium, new(book), new(otherBook));
+        return;
     case ["wrong-fix", var chromium, var book, var otherBook]:
         await WrongFixCosts.PrintAsync(chromium, new(book), new(otherBook));
         return;

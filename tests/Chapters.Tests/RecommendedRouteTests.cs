@@ -82,11 +82,15 @@ public sealed partial class RecommendedRouteTests
         var navigation = new PageNavigation(plan);
         foreach (var page in plan.Chapters.Remove(own))
         {
-            var index = files.IndexOf(page.File);
-            var neighbors = files.Append(own.File).Where((_, other) => Math.Abs(other - index) == 1).ToList();
+            var way = files.FindAll(file => page.IsOptional || !IsOptional(Path.ChangeExtension(file, "ipynb")));
+            var index = way.IndexOf(page.File);
+            var neighbors = way.Append(own.File).Where((_, other) => Math.Abs(other - index) == 1).ToList();
             Assert.Equal(neighbors, LinksIn(navigation.Render(page), Neighbor()));
             Assert.Equal(neighbors, LinksIn(navigation.RenderShort(page.File), Neighbor()));
         }
+
+        var afterTen = navigation.RenderWayOn(plan.Chapters.Single(page => page.Number == "10"));
+        Assert.Equal(["12", "18", "11"], afterTen.Split("href=\"").Skip(1).Select(link => link[..2]));
     }
 
     /// <summary>Lists every chapter in reading order, with the shop under the given name.</summary>

@@ -88,6 +88,7 @@ export class Scene {
     cell.root.classList.add(use);
     // In the chapter, it may wait for a prediction or for another game.
     for (const part of [cell.root, cell.outputs]) part.classList.remove("folded");
+    for (const chart of cell.root.querySelectorAll(".chart")) chart.dispatchEvent(new Event("move"));
     void window.book.adopt(cell.root);
     return cell;
   }

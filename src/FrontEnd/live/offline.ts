@@ -72,7 +72,10 @@ export class Offline {
       isRequested = true;
       void this.#ask({ type: "save" });
     };
-    document.addEventListener("controlresult", save);
+    document.addEventListener("controlresult", () => {
+      // A reader whose moves were all recorded has never needed the engine's download.
+      if (notebook.engine.isStarted) save();
+    });
     notebook.on("result", (cell) => {
       if (cell.isQueued) save();
     });

@@ -120,3 +120,15 @@ test("ticks from a newer edition are left untouched", () => {
 
   assert.deepEqual(storage.items, { "rounds /": '{"version":2}' });
 });
+
+test("a win or a fix that was given away counts for nothing", async () => {
+  const { moves, feats, achieved, edit } = createGame();
+
+  await moves.giveAway({});
+  assert.ok(moves.isWon);
+  feats.isFixGivenAway = true;
+  await edit(true);
+
+  assert.ok(feats.isFixed);
+  assert.deepEqual(achieved, []);
+});

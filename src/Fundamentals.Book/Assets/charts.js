@@ -206,6 +206,8 @@
     if (panels.length > 0) choose = addChoices(chart, panels);
     window.addEventListener("themechange", paint);
     narrow.addEventListener("change", paint);
+    // An episode moves a chart between columns of different widths.
+    chart.addEventListener("move", paint);
     // A control replaces its chart at every move, and the window would keep each one alive.
     chart.addEventListener("discard", () => {
       window.removeEventListener("themechange", paint);

@@ -10,12 +10,11 @@ public sealed class FirstLookTests(WrittenBook book, LiveBook live)
     private static readonly View Laptop = new() { Width = 1366, Height = 768, Predicts = true };
 
     [Fact]
-    public async Task FrontPage_OffersBothWaysIn_AndTheTourLeadsOnToTheCourse()
+    public async Task FrontPage_StartsWithTheTour_AndTheTourLeadsOnToTheCourse()
     {
         var open = await book.OpenAsync("index.html", Laptop);
-        await Expect(Link("The full course")).ToHaveAttributeAsync("href", "00-start-here.html");
 
-        await Link("One evening").ClickAsync();
+        await open.Page.Locator(".start a").ClickAsync();
         await Expect(open.Cell("setup").Locator("summary")).ToBeVisibleAsync();
         await open.ReadyAsync();
         await Expect(open.Page.Locator(".outputs > *").First).ToBeInViewportAsync(new() { Ratio = 0.5f });
@@ -24,8 +23,6 @@ public sealed class FirstLookTests(WrittenBook book, LiveBook live)
         await open.UntilAsync("() => book.work.store.bookmark?.isPastCore");
         await open.GoAsync(book.Address("index.html"));
         await Expect(open.Page.Locator(".continue")).ToHaveTextAsync("Next: Start here");
-
-        ILocator Link(string name) => open.Page.Locator(".start").GetByRole(AriaRole.Link, new() { Name = name });
     }
 
     [Theory]
