@@ -25,7 +25,7 @@ export class RoundScene extends GameScene {
 
   protected follow(): void {
     const { panel, chapter, screen } = this;
-    const isOriginal = chapter.notebook.hasOriginalCode(cellOf(chapter, screen.cell));
+    const isOriginal = chapter.notebook.editsBehind(cellOf(chapter, screen.cell)).length === 0;
     this.#edited.hidden = isOriginal;
     if (panel.isWon || panel.hasEarned("won")) this.explain(true);
     const { attempt } = panel;
@@ -36,9 +36,7 @@ export class RoundScene extends GameScene {
   #restore(): void {
     const { notebook, runner, session } = this.chapter;
     const game = cellOf(this.chapter, this.screen.cell);
-    const node = notebook.nodeOf(game);
-    const used = [...node.needs, node].map(({ key }) => cellOf(this.chapter, key));
-    for (const cell of used.filter(({ isEdited, data }) => isEdited && data)) replaceEdit(session, cell, cell.original);
+    for (const cell of notebook.editsBehind(game)) replaceEdit(session, cell, cell.original);
     if (notebook.isStale(game)) runner.run(game);
     this.follow();
   }

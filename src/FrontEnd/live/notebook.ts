@@ -211,6 +211,18 @@ export class Notebook {
     return this.#originalSignatures.has(this.nodeOf(cell).signature);
   }
 
+  /**
+   * Lists the reader's changes to a game's design. Another round's edit doesn't count just because it has to run first,
+   * which it may when the two rounds share an object.
+   */
+  editsBehind(game: LiveCell): LiveCell[] {
+    if (this.hasOriginalCode(game)) return [];
+    const node = this.nodeOf(game);
+    const isDesign = (other: CellNode): boolean =>
+      other === node || node.calls.has(other) || other.symbols.isGlobal || !this.#cells[other.index]!.data;
+    return [...node.needs, node].filter(isDesign).map(({ index }) => this.#cells[index]!).filter(({ isEdited }) => isEdited);
+  }
+
   /** Whether the cell's output comes from the book's code alone. */
   showsOriginal(cell: LiveCell): boolean {
     return this.#originalSignatures.has(this.#shown.get(cell) ?? "");

@@ -32,7 +32,7 @@ export function connectPanels(notebook: Notebook, runner: Runner, session: Sessi
     },
     stop: () => runner.stop(),
     adopt: (panel) => window.book.adopt(panel),
-    isEdited: (panel) => Promise.resolve(!notebook.hasOriginalCode(cellOf(panel)!)),
+    isEdited: (panel) => Promise.resolve(notebook.editsBehind(cellOf(panel)!).length > 0),
     featsOf(panel) {
       const round = roundOf(panel);
       return round ? session.store.rounds.featsIn(round) : [];

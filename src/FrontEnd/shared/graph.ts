@@ -14,6 +14,8 @@ export interface CellNode extends SourceCell {
   index: number;
   /** Every cell that must run first, directly or not. */
   needs: Set<CellNode>;
+  /** The cells whose declarations it names, directly or through a function. */
+  calls: Set<CellNode>;
   /** The cells whose variables it can reach, by name or through a shared object. */
   touches: Set<CellNode>;
   /** The cells whose variables it names, directly or through a function. */
@@ -63,6 +65,7 @@ function buildNode(cell: SourceCell, above: readonly CellNode[], known: KnownMut
   const mutated = [...touches].filter((node) => seen?.includes(node.key) ?? true);
   return {
     ...cell, index: above.length, needs, touches, reads, usings, signature,
+    calls: new Set(bindings.map(({ owner }) => owner)),
     names: new Set([cell.symbols, ...bindings.map(({ declaration }) => declaration)].flatMap(({ uses }) => uses)),
     mutates: new Set(mutated.map((node) => node.key)),
     hasSideEffects: cell.symbols.hasSideEffects || bindings.some(({ declaration }) => declaration.hasSideEffects),

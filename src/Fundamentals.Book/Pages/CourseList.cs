@@ -28,8 +28,8 @@ internal sealed class CourseList(
         <li id="practice" data-exercises="">
         <h3><a href="{AddressOf(shop)}">{shop.Title}</a></h3>
         <p class="outcome">Repair a real ASP.NET Core service</p>
-        <p class="notes">On your machine</p>
         <p class="ways">{ReadLink(shop)}</p>
+        <p class="notes"></p>
         </li>
 
         """;
@@ -45,8 +45,8 @@ internal sealed class CourseList(
             <span class="number">{number}</span>
             <h3><a href="{AddressOf(page)}">{Html.Escape(page.Title)}</a>{optional}</h3>
             <p class="outcome">{Html.Escape(outcome)}</p>
-            <p class="notes">{Notes(page, summary)}</p>
             <p class="ways">{PlayLink(page)}{ReadLink(page)}</p>
+            <p class="notes">{Notes(page, summary)}</p>
             </li>
 
             """;

@@ -39,8 +39,8 @@ internal sealed record CoursePart(string Title, IReadOnlyList<CourseChapter> Ent
         new(
             "Part 2: Services",
             [
-                new("12-messages.ipynb", "Process every message exactly once"),
-                new("13-staying-up.ipynb", "Set timeouts, retries and fallbacks"),
+                new("12-messages.ipynb", "Survive lost and repeated messages"),
+                new("13-staying-up.ipynb", "Stay up when a dependency is down"),
                 new("14-observability.ipynb", "Trace an incident to its cause"),
                 new("15-caches.ipynb", "Keep a cache fresh, and survive a cold one"),
                 new("16-transactions.ipynb", "Stop the races that a transaction allows"),

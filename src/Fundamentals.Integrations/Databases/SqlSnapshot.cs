@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Globalization;
 using Microsoft.Data.Sqlite;
 
@@ -7,6 +8,7 @@ namespace Fundamentals.Integrations;
 /// A real SQLite database at one moment. It never changes, and it remembers its answers, so the hundreds of runs of a
 /// search can share one and rarely wait for SQLite. It isn't thread-safe.
 /// </summary>
+[ImmutableObject(true)]
 public sealed class SqlSnapshot
 {
     private const int ConstraintFailed = 19;

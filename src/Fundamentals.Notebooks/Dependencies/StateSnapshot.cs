@@ -1,3 +1,4 @@
+using System.ComponentModel;
 using System.Reflection;
 using System.Runtime.CompilerServices;
 using System.Runtime.InteropServices;
@@ -73,7 +74,7 @@ internal sealed class StateSnapshot
         }
         else
         {
-            foreach (var field in Fields.GetValue(value.GetType(), InstanceFields))
+            foreach (var field in Fields.GetValue(value.GetType(), StateOf))
                 Record(field.GetValue(value));
         }
     }
@@ -122,6 +123,10 @@ internal sealed class StateSnapshot
             or SynchronizationContext or TaskScheduler
         || (value.GetType() is { IsNested: false } type && ScriptChain.IsCell(type.Assembly)
             && type.Name.StartsWith(ScriptChain.ClassPrefix, StringComparison.Ordinal));
+
+    // An immutable object's caches change nothing that a cell can see.
+    private static FieldInfo[] StateOf(Type type) =>
+        type.GetCustomAttribute<ImmutableObjectAttribute>(inherit: false)?.Immutable == true ? [] : InstanceFields(type);
 
     // An exception's native pointers only describe where it was thrown.
     private static FieldInfo[] InstanceFields(Type type) =>

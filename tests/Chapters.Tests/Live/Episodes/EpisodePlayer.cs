@@ -20,7 +20,7 @@ internal sealed class EpisodePlayer(IPage page, string notebook, Hand hand)
     public async Task PlayAsync(Screen screen)
     {
         await Expect(page.Locator(".screen h1")).ToHaveTextAsync(screen.Words.Title);
-        await Expect(page.Locator(".screen .edited")).ToBeHiddenAsync();
+        Assert.False(await page.Locator(".screen .edited").IsVisibleAsync(), $"{screen.Id} counts as edited.");
         if (screen.Fix is { } fix)
             await hand.RunAsync(fix.Answer);
         else if (screen.Goal is { } goal)
