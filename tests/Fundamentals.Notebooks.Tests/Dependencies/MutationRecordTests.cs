@@ -36,6 +36,17 @@ public sealed class MutationRecordTests
         Assert.Equal(["owner"], MutationRecord.Read(await RunAsync(("owner", code), ("later", "1")))!["later"]);
 
     [Fact]
+    public async Task TheCacheOfAnImmutableObject_IsNoMutation()
+    {
+        const string Owner = """
+            [System.ComponentModel.ImmutableObject(true)] class Snapshot { public List<int> Cache = []; }
+            var snapshot = new Snapshot();
+            """;
+
+        Assert.Empty(MutationRecord.Read(await RunAsync(("owner", Owner), ("later", "snapshot.Cache.Add(1);")))!);
+    }
+
+    [Fact]
     public async Task ARecord_IsIgnoredOnceTheCodeChanges()
     {
         var notebook = await RunAsync(("one", "1"));
