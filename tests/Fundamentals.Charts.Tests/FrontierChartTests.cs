@@ -157,6 +157,18 @@ public sealed class FrontierChartTests
         Assert.All(points, point => Assert.False(Figure.Parse(FrontierChart.Of(Latency with { Covers = [0, 50] }, Fresh with { Covers = [0, 1] }, [point]))["layout"]!["annotations"]![0]!["showarrow"]!.GetValue<bool>()));
     }
 
+    [Theory]
+    [InlineData(0, 0)]
+    [InlineData(-0.9, 1)]
+    public void Of_PercentagesThatAreAllZeroOrFarBelow_DrawsAnAxisUpToAll(double first, double second)
+    {
+        var chart = FrontierChart.Of(Latency, Fresh, [new("a", 2, first), new("b", 2, second)]);
+
+        var range = Numbers(Figure.Parse(chart)["layout"]!["yaxis"]!["range"]);
+        Assert.InRange(range.First(), first - 0.2, first);
+        Assert.InRange(range.Last(), 1, 1.4);
+    }
+
     [Fact]
     public void Of_WhatCannotBeDrawn_SaysWhy()
     {

@@ -23,6 +23,9 @@ internal sealed class FrontierScale
         var isFromZero = !axis.IsLogarithmic && axis.StartsAtZero && all.Min() >= 0;
         var shown = axis.IsLogarithmic ? LogTicks.Of(all) : [.. all];
         var (least, most) = (Of(isFromZero ? 0 : shown.Min()), Of(shown.Max()));
+        // Shares that are all 0 have no range of their own, so the axis shows how far they are from 100%.
+        if (axis.IsPercent && !axis.IsLogarithmic && (least, most) is (0, 0))
+            most = 1;
         var room = most > least ? (most - least) * Room : least == 0 ? 1 : Math.Abs(least) * Room;
         From = isFromZero ? 0 : least - room;
         To = most + (IsShare(axis, most) ? room * RoomAbove / Room : room);
@@ -44,9 +47,11 @@ internal sealed class FrontierScale
 
     private static bool IsShare(Axis axis, double most) => axis.IsPercent && !axis.IsLogarithmic && most <= 1;
 
-    private static double[] SharesFrom(double from)
+    private static double[]? SharesFrom(double from)
     {
-        var step = ShareSteps.First(step => (1 - from) / step <= MaxTicks);
+        var step = ShareSteps.FirstOrDefault(step => (1 - from) / step <= MaxTicks);
+        if (step == 0)
+            return null;
         return [.. Enumerable.Range(0, (int)Math.Floor((1 - from) / step) + 1).Reverse().Select(i => Math.Round(1 - (i * step), 6))];
     }
 }
