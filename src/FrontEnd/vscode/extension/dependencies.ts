@@ -88,6 +88,11 @@ export class Dependencies {
     this.#mutations.set(node.signature, mutated);
   }
 
+  /** Whether the course's version of a cell changes no other cell's variables. */
+  wasPublishedWithoutMutations({ key }: CellNode): boolean {
+    return this.published.find((cell) => cell.key === key)?.mutates?.length === 0;
+  }
+
   recordOutput(node: CellNode): void {
     this.#outputs.set(node.key, node.signature);
   }

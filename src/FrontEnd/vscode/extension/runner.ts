@@ -212,8 +212,16 @@ export class Runner {
       applyPlan(session.stack, plan);
       const ok = await this.#execute(next, cell, token, { toGo: plan.cells.length - 1, isPlanned: true });
       if (next === target) return ok;
-      if (!ok) return this.#blame(next, target, token);
+      if (!ok && (token.isCancellationRequested || await this.#stillNeeds(cell, next))) {
+        return this.#blame(next, target, token);
+      }
     }
+  }
+
+  /** A cell may have been needed only because it could have changed a variable, and its run has shown that it doesn't. */
+  async #stillNeeds(cell: vscode.NotebookCell, failed: Node): Promise<boolean> {
+    const target = (await this.session.analyze()).find((node) => node.cell === cell);
+    return [...target?.needs ?? []].some(({ key }) => key === failed.key);
   }
 
   async #runOnTop(cell: vscode.NotebookCell, token: vscode.CancellationToken): Promise<boolean | undefined> {
@@ -260,7 +268,9 @@ export class Runner {
       ok = result.ok;
       stack.push({ node, mutated, failed: !ok, unsupported: false, controls: run.outputs.controls });
       if (ok) dependencies.redraws.recordSuccess(node);
-      if (ok && isPlanned) dependencies.recordMutations(node, mutated);
+      // A cell that failed may have stopped short of a change that others rely on, unless it never made one.
+      const isConclusive = ok || (!token.isCancellationRequested && dependencies.wasPublishedWithoutMutations(node));
+      if (isConclusive && isPlanned) dependencies.recordMutations(node, mutated);
       if (!ok && !run.isShown && !isUnasked && !token.isCancellationRequested) {
         run.isShown = true;
         finish = this.#begin(node, number, target);
