@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { unzipSync } from "fflate";
 import { readAnswers, saveAnswer } from "../vscode/extension/answers";
 import { keptVersionsOf, pathToKeep, replaceFile } from "../vscode/extension/kept-versions";
+import { hasWork } from "../vscode/extension/notebook-files";
 import { readSample, releasesWith, SAMPLES } from "./work-storage";
 
 test("each kept version gets its own name, and stays listed when an older one is deleted", (context) => {
@@ -38,6 +39,23 @@ test("a second replacement that chose the same name fails, and leaves the kept v
 
   assert.deepEqual([readFileSync(kept, "utf8"), readAnswers(kept)], ["mine", { run: { guess: "2" } }]);
   assert.deepEqual([readFileSync(chapter, "utf8"), readAnswers(chapter)], ["new", {}]);
+});
+
+test("a chapter that starts over keeps only its ticks, and undoing that keeps those earned since", (context) => {
+  const folder = mkdtempSync(join(tmpdir(), "kept-"));
+  context.after(() => rmSync(folder, { recursive: true }));
+  const [chapter, original] = [join(folder, "02-cap.ipynb"), join(folder, "original.ipynb")];
+  for (const file of [chapter, original]) writeFileSync(file, '{ "cells": [] }');
+  saveAnswer(chapter, "run", { guess: "2" });
+  saveAnswer(chapter, "round:race:0", { won: true });
+  const backup = pathToKeep(chapter);
+
+  replaceFile(chapter, original, backup);
+  assert.deepEqual([readAnswers(chapter), hasWork(chapter, original)], [{ "round:race:0": { won: true } }, false]);
+
+  saveAnswer(chapter, "round:race:0", { fixed: true });
+  replaceFile(chapter, backup, pathToKeep(chapter));
+  assert.deepEqual(readAnswers(chapter), { "run": { guess: "2" }, "round:race:0": { won: true, fixed: true } });
 });
 
 for (const commit of releasesWith("editor")) {

@@ -44,7 +44,8 @@ internal static class Renewal
     private static bool HoldsWork(FileChange change, string root)
     {
         var path = Path.Combine(root, change.Name);
-        return change.Kind is ChangeKind.Keep or ChangeKind.KeepOutdated || (File.Exists(path) && HasAnswers(path));
+        return change.Kind is ChangeKind.Keep or ChangeKind.KeepOutdated
+            || (File.Exists(path) && SavedAnswers.HasMoreThanTicks(path));
     }
 
     private static bool HasAnswers(string path) =>

@@ -18,7 +18,13 @@ internal static class SavedAnswers
     public static List<string> NotebooksIn(string folder) =>
         [.. Read(Path.Combine(folder, FileName)).Select(notebook => notebook.Key)];
 
-    /// <summary>Gives one notebook's answers to another in the same folder, which has none.</summary>
+    /// <summary>Says whether a notebook has any answers apart from its ticks in rounds.</summary>
+    /// <exception cref="UserException">The file is damaged or in a newer format.</exception>
+    public static bool HasMoreThanTicks(string notebook) =>
+        Read(Path.Combine(Path.GetDirectoryName(notebook)!, FileName))[Path.GetFileName(notebook)] is JsonObject answers
+        && !answers.All(IsTick);
+
+    /// <summary>Gives one notebook's answers to another in the same folder, which has none. Both keep the ticks.</summary>
     /// <exception cref="UserException">The file is damaged or in a newer format.</exception>
     public static void Move(string fromNotebook, string toNotebook)
     {
@@ -29,8 +35,14 @@ internal static class SavedAnswers
             return;
         notebooks.Remove(name);
         notebooks[Path.GetFileName(toNotebook)] = answers;
+        var ticks = (answers as JsonObject ?? []).Where(IsTick).ToDictionary(tick => tick.Key, tick => tick.Value?.DeepClone());
+        if (ticks.Count > 0)
+            notebooks[name] = new JsonObject(ticks);
         AtomicFile.Write(path, JsonSerializer.SerializeToUtf8Bytes(notebooks.Root, Format));
     }
+
+    private static bool IsTick(KeyValuePair<string, JsonNode?> answer) =>
+        answer.Key.StartsWith("round:", StringComparison.Ordinal);
 
     private static JsonObject Read(string path)
     {

@@ -146,6 +146,22 @@ public sealed class WorkspaceTests : IDisposable
         Assert.True(JsonNode.DeepEquals(expected, JsonNode.Parse(_folder.Read("mine/.answers.json"))));
     }
 
+    [Fact]
+    public void Update_RenewingAChapterTwice_LeavesItsTicksAndMakesOneCopy()
+    {
+        Update(Edition(1));
+        _folder.Write("mine/.answers.json", """
+            {"version": 1, "notebooks": {"00.ipynb": {"q": {"guess": "2"}, "round:cart:0": {"won": true}}}}
+            """);
+
+        Update(Edition(1), renew: ["00.ipynb"]);
+        Update(Edition(1), renew: ["00.ipynb"]);
+
+        var notebooks = JsonNode.Parse(_folder.Read("mine/.answers.json"))!["notebooks"]!.AsObject();
+        Assert.Equal("""{"round:cart:0":{"won":true}}""", notebooks["00.ipynb"]!.ToJsonString());
+        Assert.Equal(["00-mine.ipynb", "00.ipynb"], notebooks.Select(each => each.Key).Order(StringComparer.Ordinal));
+    }
+
     [Theory]
     [InlineData("{")]
     [InlineData("[]")]

@@ -5,6 +5,8 @@ import { retryWhileInUse } from "./file-in-use";
 
 const VERSION = 1;
 export const ANSWERS_FILE = ".answers.json";
+/** Begins the key of a round's ticks, which no cell has. SavedAnswers.cs knows it too. */
+export const TICK_PREFIX = "round:";
 
 export interface CellAnswer {
   guess?: string;
@@ -43,6 +45,12 @@ export function moveAnswers(from: string, to: string): void {
   if (from === to) return;
   replaceAnswers(to, read(fileOf(from)).notebooks[basename(from)]);
   replaceAnswers(from, undefined);
+}
+
+/** Adds one notebook's ticks in rounds to another's. */
+export function copyTicks(from: string, to: string): void {
+  const ticks = Object.entries(readAnswers(from)).filter(([key]) => key.startsWith(TICK_PREFIX));
+  for (const [key, tick] of ticks) saveAnswer(to, key, tick);
 }
 
 function replaceAnswers(notebook: string, cells: Record<string, CellAnswer> | undefined): void {

@@ -1,7 +1,7 @@
 // The reader's earlier versions of a chapter. They stay beside it, where their links and setup.csx still work.
 import { constants, copyFileSync, existsSync, mkdirSync, readdirSync } from "node:fs";
 import { basename, dirname } from "node:path";
-import { moveAnswers } from "./answers";
+import { copyTicks, moveAnswers } from "./answers";
 
 const KEPT_NAME = /^(.*)-mine(?:-\d+)?\.ipynb$/;
 
@@ -27,11 +27,15 @@ export function pathToKeep(notebook: string): string {
   return path;
 }
 
-/** Keeps a notebook and its answers as `backup`, and gives it those of `source`. It never overwrites a backup. */
+/**
+ * Keeps a notebook and its answers as `backup`, and gives it those of `source`. Its ticks in rounds stay.
+ * It never overwrites a backup.
+ */
 export function replaceFile(notebook: string, source: string, backup: string): void {
   mkdirSync(dirname(backup), { recursive: true });
   copyFileSync(notebook, backup, constants.COPYFILE_EXCL);
   moveAnswers(notebook, backup);
   copyFileSync(source, notebook);
   moveAnswers(source, notebook);
+  copyTicks(backup, notebook);
 }

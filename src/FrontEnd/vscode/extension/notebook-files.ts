@@ -1,6 +1,6 @@
 // Compares a reader's notebook with the course's original, as both are on disk.
 import { readFileSync } from "node:fs";
-import { readAnswers } from "./answers";
+import { readAnswers, TICK_PREFIX } from "./answers";
 
 export interface FileCell {
   id: string;
@@ -20,7 +20,15 @@ export const sourceOf = ({ source }: FileCell): string => [source].flat().join("
 export function hasWork(notebook: string, original: string): boolean {
   const contentOf = (file: string): string =>
     JSON.stringify(cellsIn(file).map((cell) => [cell.cell_type, sourceOf(cell), cell.execution_count ?? 0]));
-  return contentOf(notebook) !== contentOf(original) || Object.keys(readAnswers(notebook)).length > 0;
+  // Ticks outlast a replacement, so they are no reason for one.
+  const hasAnswers = Object.keys(readAnswers(notebook)).some((key) => !key.startsWith(TICK_PREFIX));
+  return hasAnswers || contentOf(notebook) !== contentOf(original);
+}
+
+/** Reads which version of the course's notebook a file started as. It throws if the file can't be read. */
+export function editionIn(file: string): string | undefined {
+  const notebook = JSON.parse(readFileSync(file, "utf8").trimStart()) as { metadata: { course?: { edition?: string } } };
+  return notebook.metadata.course?.edition;
 }
 
 /**
