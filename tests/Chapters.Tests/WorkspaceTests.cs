@@ -1,5 +1,7 @@
 using System.Text;
+using System.Text.Json.Nodes;
 using System.Xml.Linq;
+using Chapters.Tests.Controls;
 using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Editor;
 using Fundamentals.Cli.Running;
@@ -130,7 +132,7 @@ public sealed class WorkspaceTests
         var entries = course.Outline.SelectMany(WithDescendants).ToList();
 
         Assert.Equal(["One evening", "The full course"], course.Outline.Take(2).Select(row => row.Title));
-        Assert.Equal([8, 6, 6], course.Outline[1].Children.Select(part => part.Children.Count));
+        Assert.Equal([12, 6, 2], course.Outline[1].Children.Select(part => part.Children.Count));
         Assert.Equal([0, 3, 4, 9, 5, 3], course.Outline.Select(group => group.Children.Count));
         Assert.Equal(
             RecommendedRouteTests.Route("shop/README.md").Concat(Book.Challenges.Select(row => row.Data)),
@@ -142,6 +144,44 @@ public sealed class WorkspaceTests
 
         static IEnumerable<CourseOutline.Entry> WithDescendants(CourseOutline.Entry entry) =>
             entry.Children.SelectMany(WithDescendants).Prepend(entry);
+    }
+
+    [Fact]
+    public void Outline_MarksTheOptionalChapters_AndListsTheCorePathsRounds()
+    {
+        var course = CourseOutline.Of([.. Files.Select(file => new WorkspaceFile(file.Key, file.Value))]);
+        var failures = course.Route.Single(stop => stop.Path == "08-failure-modes.ipynb");
+        var cells = course.Notebooks.Single(notebook => notebook.Path == failures.Path).Cells;
+
+        Assert.Equal(
+            ["05", "06", "07", "09", "11", "17"],
+            course.Route.Where(stop => stop.IsOptional).Select(stop => stop.Path![..2]));
+        // The last of these answers a prediction, so it has no output in a workspace.
+        Assert.Equal(
+            ["breaker-attack", "bulkheads-attack", "crowd-attack", "expired-chart"],
+            failures.Rounds.Select(round => round.Cell));
+        Assert.Equal(
+            [.. failures.Rounds.Select(round => round.Cell), "storm-chart"],
+            cells.Where(cell => cell.IsGame).Select(cell => cell.Key));
+        Assert.Equal("payment", course.Tour.Rounds[0].Cell);
+    }
+
+    [Fact]
+    public void Notebook_WithAnEpisode_KeepsOnlyItsRoundsTitles()
+    {
+        var tour = Book.Load(Book.Tour);
+        var words = JsonNode.Parse("""{ "round": { "title": "Pay twice", "hint": "Spoilt!" } }""")!;
+        var cells = tour.Cells.Select(cell =>
+            cell.Id == "payment" ? cell.WithMetadata("episode", words) : cell.WithoutMetadata("episode"));
+        var published = tour.WithCells(cells).WithMetadata("episode", new JsonObject { ["title"] = "Spoilt!" });
+
+        var mine = LearnerNotebook.From(published, Book.Tour, new WorkspaceLinks(new Dictionary<string, string>()));
+
+        Assert.DoesNotContain("Spoilt!", mine.ToJson());
+        var entry = CourseOutline.Of([new WorkspaceFile(Book.Tour, Encoding.UTF8.GetBytes(mine.ToJson()))]).Tour;
+        Assert.True(entry.HasEpisode);
+        Assert.Equal("Pay twice", entry.Rounds[0].Title);
+        Assert.Equal(PlayedRound.AllIn(Book.Tour).ElementAt(1).Goal, $"{entry.Rounds[1].Title}.");
     }
 
     [Fact]

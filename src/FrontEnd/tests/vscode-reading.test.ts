@@ -80,6 +80,15 @@ test("Continue skips a chapter that was ticked before its first visit", () => {
   assert.equal(reading.next, third);
 });
 
+test("Continue skips an optional chapter", () => {
+  const entries = [first, { ...second, isOptional: true }, third];
+  const reading = new Reading(mementoOf(new Map()), { entries, tour, fullPathOf, isTicked: () => false });
+
+  reading.follow(viewOf(first, DEEPER));
+
+  assert.equal(reading.next, third);
+});
+
 test("the chapter with release 88bc5118's bookmark isn't skipped, although that release ticked it", () => {
   const bookmark = { path: fullPathOf(second), title: "01 · The eight fallacies", cell: MIDDLE };
 

@@ -43,11 +43,21 @@ export interface Entry {
   exercise: string | null;
   /** The start of the exercise's check. Unlike its heading, this is the same in every release. */
   check: string | null;
-  /** The exercise is under "Going deeper". */
+  /** An exercise under "Going deeper", or a chapter that Continue skips. */
   isOptional: boolean;
   /** The sets of exercises that earned the chapter's tick in a release. */
   earlierTicks?: string[][];
+  /** The games of the core path. */
+  rounds?: Round[];
+  /** The book can play the chapter one round at a time. */
+  hasEpisode?: boolean;
   children: Entry[];
+}
+
+export interface Round {
+  /** The ID of the game's cell. */
+  cell: string;
+  title: string;
 }
 
 export interface PublishedCell {
@@ -55,6 +65,7 @@ export interface PublishedCell {
   code: string;
   /** The earlier cells whose variables it changed, if that was recorded. */
   mutates: string[] | null;
+  isGame?: boolean;
 }
 
 /** The contents of programs.json: the full paths of the programs that wrote the package. */
@@ -146,6 +157,11 @@ export interface ShowControls {
   controlsOf: string;
 }
 
+/** The extension to the same renderer: the notebook has opened at its top, and starts with the game in this output. */
+export interface ShowOpener {
+  opener: string;
+}
+
 /** A result that is out of date: its cell's key, and the ID of its first output. */
 export interface StaleResult {
   key: string;
@@ -179,9 +195,10 @@ export type PanelKey = [cell: string, panel: number];
 /** A panel's renderer to the extension. An output that was loaded from the file has no key, and is found by its hash. */
 export type ControlRequest =
   | { type: "move"; id: number; key: PanelKey | undefined; hash: string; positions: Positions }
-  /** Asks for a round's saved feats, after adding one if there is any. */
   | { type: "compare"; id: number; key: PanelKey | undefined; hash: string }
+  /** Asks for a round's saved feats, after adding one if there is any. */
   | { type: "feats"; id: number; key: PanelKey | undefined; hash: string; feat: Feat | undefined }
+  | { type: "next"; key: PanelKey | undefined; hash: string }
   | { type: "stop" }
   | { type: "won"; cell: string };
 
@@ -194,7 +211,7 @@ export interface CodeEdited {
 export type ControlResponse = { id: number } & (
   /** A cell that ran ahead of the reader still shows its saved panel, which learns its key here. */
   | { type: "moved"; state: ControlState; key: PanelKey }
-  | { type: "feats"; feats: Feat[] }
+  | { type: "feats"; feats: Feat[]; hasNextRound: boolean }
   | { type: "failed"; message: string }
   | { type: "compared"; isEdited: boolean }
   /** The cell has to run first, which will render the panel again under this key. */

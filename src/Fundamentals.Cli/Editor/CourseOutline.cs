@@ -18,10 +18,8 @@ internal sealed record CourseOutline(
     IReadOnlyDictionary<string, string> Help,
     IReadOnlyList<CourseOutline.Original> Notebooks)
 {
-    private static readonly Entry TourEntry = new(CoursePart.Tour.Title, WorkspaceContents.Tour);
-
     /// <summary>Gets the short way in, which isn't part of the <see cref="Route"/>.</summary>
-    public Entry Tour { get; } = TourEntry;
+    public Entry Tour => Outline[0];
 
     /// <summary>Gets the chapters, the shop and the challenges, in reading order.</summary>
     public IReadOnlyList<Entry> Route { get; init; } = [];
@@ -36,9 +34,10 @@ internal sealed record CourseOutline(
         var shop = new Entry(CoursePart.ShopTitle, "shop/README.md") { Children = [.. tickets] };
         var parts = CoursePart.All.Select(part => Group(part.Title, StopsIn(part))).ToList();
         var challenges = Group("Challenges", In("challenges").Select(EntryOf));
+        var tour = new Entry(CoursePart.Tour.Title, WorkspaceContents.Tour);
         return new(
             [
-                TourEntry,
+                notebooks.TryGetValue(tour.Path!, out var played) ? WithRounds(tour, played) : tour,
                 Group(CoursePart.CourseTitle, parts),
                 challenges,
                 Group("Labs", In("labs").Select(EntryOf)),
@@ -53,7 +52,11 @@ internal sealed record CourseOutline(
 
         IEnumerable<Entry> StopsIn(CoursePart part)
         {
-            var chapters = part.Chapters.Where(notebooks.ContainsKey).Select(name => EntryOf(notebooks[name]));
+            var chapters =
+                from chapter in part.Entries
+                where notebooks.ContainsKey(chapter.File)
+                let notebook = notebooks[chapter.File]
+                select WithRounds(EntryOf(notebook), notebook) with { IsOptional = chapter.IsOptional };
             return part.EndsInShop ? chapters.Append(shop) : chapters;
         }
 
@@ -88,6 +91,9 @@ internal sealed record CourseOutline(
 
     private static Entry Group(string title, IEnumerable<Entry> children) => new(title) { Children = [.. children] };
 
+    private static Entry WithRounds(Entry entry, NotebookDocument notebook) =>
+        entry with { Rounds = [.. Rounds.In(notebook)], HasEpisode = Rounds.HasEpisode(notebook) };
+
     // A chapter's whole title would push its progress out of view.
     private static string Shorten(string title) =>
         title.Split([":", " of ", " and "], StringSplitOptions.None)[0];
@@ -119,7 +125,8 @@ internal sealed record CourseOutline(
     {
         var mutations = MutationRecord.Read(notebook);
         return [.. notebook.Cells.Where(cell => cell is { Kind: CellKind.Code, Id: not null })
-            .Select(cell => new PublishedCell(cell.Id!, cell.Source, mutations?[cell.Id!].ToList()))];
+            .Select(cell => new PublishedCell(
+                cell.Id!, cell.Source, mutations?[cell.Id!].ToList(), IsGame: Rounds.TitleOf(cell) is not null))];
     }
 
     private static IEnumerable<Entry> SymptomsIn(NotebookDocument chapter) =>
@@ -160,6 +167,10 @@ internal sealed record CourseOutline(
 
         public IReadOnlyList<string[]> EarlierTicks { get; init; } = [];
 
+        public IReadOnlyList<Rounds.Round> Rounds { get; init; } = [];
+
+        public bool HasEpisode { get; init; }
+
         public IReadOnlyList<Entry> Children { get; init; } = [];
     }
 
@@ -168,5 +179,5 @@ internal sealed record CourseOutline(
         string Path, string? Edition, string FirstLine, bool IsRepeatable, IReadOnlyList<PublishedCell> Cells);
 
     /// <summary>A code cell, and the cells that it mutated in the published run if that was recorded.</summary>
-    internal sealed record PublishedCell(string Key, string Code, IReadOnlyList<string>? Mutates);
+    internal sealed record PublishedCell(string Key, string Code, IReadOnlyList<string>? Mutates, bool IsGame);
 }

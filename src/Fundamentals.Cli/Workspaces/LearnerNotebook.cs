@@ -48,13 +48,14 @@ internal sealed class LearnerNotebook
                 CellKind.Markdown => cell.WithSource(reader.Fold(links.RewriteMarkdown(cell.Source, published.Path))),
                 _ => cell,
             };
+            mine = Rounds.Mark(mine, published: cell);
             return Explanation.At(notebook, index) is { } explanation ? Hide(mine, explanation) : mine;
         }).ToList();
         if (cells is [{ Kind: CellKind.Markdown } first, ..] && first.Source.Split('\n', 2) is [['#', ..] title, var rest])
             cells[0] = first.WithSource($"{title}\n\n{SetupNote}\n{rest}");
         // The extension looks up the original to decide how the notebook runs, and what it's restored to.
         var origin = new JsonObject { ["version"] = 1, ["original"] = name, ["edition"] = HashOf(cells) };
-        return published.WithCells(cells).WithMetadata("course", origin);
+        return Rounds.MarkEpisode(published.WithCells(cells).WithMetadata("course", origin));
     }
 
     // See FrontEnd/vscode/extension/explanations.ts. JupyterLab reads the other metadata.

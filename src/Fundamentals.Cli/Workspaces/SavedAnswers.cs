@@ -24,7 +24,7 @@ internal static class SavedAnswers
         Read(Path.Combine(Path.GetDirectoryName(notebook)!, FileName))[Path.GetFileName(notebook)] is JsonObject answers
         && !answers.All(IsTick);
 
-    /// <summary>Gives one notebook's answers to another in the same folder, which has none. Both keep the ticks.</summary>
+    /// <summary>Gives one notebook's answers to a new one in the same folder. Both keep the ticks.</summary>
     /// <exception cref="UserException">The file is damaged or in a newer format.</exception>
     public static void Move(string fromNotebook, string toNotebook)
     {
@@ -35,7 +35,8 @@ internal static class SavedAnswers
             return;
         notebooks.Remove(name);
         notebooks[Path.GetFileName(toNotebook)] = answers;
-        var ticks = (answers as JsonObject ?? []).Where(IsTick).ToDictionary(tick => tick.Key, tick => tick.Value?.DeepClone());
+        var ticks = (answers as JsonObject ?? []).Where(IsTick)
+            .ToDictionary(tick => tick.Key, tick => tick.Value?.DeepClone());
         if (ticks.Count > 0)
             notebooks[name] = new JsonObject(ticks);
         AtomicFile.Write(path, JsonSerializer.SerializeToUtf8Bytes(notebooks.Root, Format));

@@ -108,6 +108,14 @@ public sealed class Cell
         return new Cell(copy, Kind, Source);
     }
 
+    /// <summary>Returns the cell without one entry of its metadata.</summary>
+    internal Cell WithoutMetadata(string key)
+    {
+        var copy = ToJson();
+        (copy["metadata"] as JsonObject)?.Remove(key);
+        return new Cell(copy, Kind, Source);
+    }
+
     private string? LanguageOf(string product, string name) =>
         ((_json["metadata"] as JsonObject)?[product] as JsonObject)?[name] is JsonValue value && value.TryGetValue<string>(out var language) ? language : null;
 

@@ -71,6 +71,14 @@ public sealed class NotebookDocument
         return new NotebookDocument(Path, json, Cells);
     }
 
+    /// <summary>Returns the notebook without one entry of its metadata.</summary>
+    internal NotebookDocument WithoutMetadata(string key)
+    {
+        var json = _json.DeepClone().AsObject();
+        (json["metadata"] as JsonObject)?.Remove(key);
+        return new NotebookDocument(Path, json, Cells);
+    }
+
     /// <summary>Returns the text of the file, byte for byte as Jupyter would write it.</summary>
     public string ToJson()
     {

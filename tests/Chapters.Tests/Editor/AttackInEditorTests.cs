@@ -38,6 +38,7 @@ public sealed class AttackInEditorTests
         var panel = window.Text.Locator("control-panel");
         await AttackedPayment.LoseResponseAsync(panel);
         await panel.Locator("[data-tone=win]").WaitForAsync();
+        await Assertions.Expect(panel.GetByRole(AriaRole.Button, new() { Name = "Next round" })).ToHaveCountAsync(0);
         await window.Page.SetViewportSizeAsync(1280, 800);
         var fix = AttackedPayment.Design.Edit("ledger.Add(id);", "if (!ledger.Contains(id)) ledger.Add(id);");
 

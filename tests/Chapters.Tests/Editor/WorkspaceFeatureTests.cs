@@ -152,7 +152,9 @@ public sealed class WorkspaceFeatureTests
         await window.Row("Go back").WaitForAsync();
         await Assertions.Expect(window.Row("read on")).ToHaveCountAsync(0);
         await window.Row("Consistency models, 1 of 1 solved").Locator(".monaco-tl-twistie").ClickAsync();
-        await Assertions.Expect(window.Row("0 of 1 solved, optional")).ToHaveCountAsync(4);
+        var optionalExercises = window.Row("0 of 1 solved, optional").And(window.Page.Locator("[aria-level='4']"));
+        await optionalExercises.First.WaitForAsync();
+        await window.Row("05 Time, clocks").Filter(new() { HasText = "optional" }).WaitForAsync();
         await window.Row("Continue").ClickAsync();
         await window.Page.Locator(".tab.active", new() { HasText = "08-failure-modes" }).WaitForAsync();
 

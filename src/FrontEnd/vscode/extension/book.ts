@@ -1,4 +1,4 @@
-// Opens the book or its presenter view, which `serve` provides from a terminal.
+// Opens the book, an episode or the presenter view, which `serve` provides from a terminal.
 import { existsSync } from "node:fs";
 import { basename, dirname } from "node:path";
 import { setTimeout } from "node:timers/promises";
@@ -8,9 +8,14 @@ import { courseOf, programsOf } from "./workspace";
 const ADDRESS = "http://localhost:5050";
 const TERMINAL = "The book";
 
+/** Takes the path of a notebook that has an episode. */
+export const PLAY_COMMAND = "fundamentals.play";
+
 export function addBookCommands(context: vscode.ExtensionContext): vscode.Disposable {
   return vscode.Disposable.from(
     vscode.commands.registerCommand("fundamentals.book", () => openBook(context, "")),
+    vscode.commands.registerCommand(PLAY_COMMAND,
+      (path: string) => openBook(context, `${basename(path, ".ipynb")}.html?play`)),
     vscode.commands.registerCommand("fundamentals.present", () => {
       const path = vscode.window.activeNotebookEditor?.notebook.uri.fsPath ?? "";
       const isChapter = /^\d\d-.*\.ipynb$/.test(basename(path));
@@ -27,6 +32,11 @@ async function openBook(context: vscode.ExtensionContext, page: string): Promise
 }
 
 async function serve(context: vscode.ExtensionContext): Promise<boolean> {
+  // The view's buttons are disabled until then, but its rows can't be.
+  if (!vscode.workspace.isTrusted) {
+    void vscode.window.showInformationMessage("Trust this folder first, because the book's server has to run.");
+    return false;
+  }
   const { dotnet, tool } = programsOf(context);
   if (!existsSync(tool)) {
     void vscode.window.showErrorMessage("The course's folder has moved. Go to its new place, and run the first command in its README again.");

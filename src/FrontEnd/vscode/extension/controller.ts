@@ -42,7 +42,7 @@ export class Controller implements vscode.Disposable {
     vscode.workspace.notebookDocuments.forEach(prefer);
     this.#listeners = vscode.Disposable.from(
       warmUp,
-      answerPanels(ownCopy, (notebook) => {
+      answerPanels(context, ownCopy, (notebook) => {
         const session = sessions.find(notebook);
         return session && this.#runnerOf(session);
       }),

@@ -1,10 +1,11 @@
-// The Course view: the tour, chapters, tickets, challenges and labs, with the learner's progress.
+// The Course view: the tour, chapters, rounds, tickets, challenges and labs, with the learner's progress.
 import { existsSync } from "node:fs";
 import { dirname, join } from "node:path";
 import * as vscode from "vscode";
 import { describeEarlierTick } from "../../saved-work/data/tick";
-import type { Course, Entry } from "../contract";
-import { NEW_VERSION_COMMAND } from "./earlier-version";
+import type { Course, Entry, Round } from "../contract";
+import { PLAY_COMMAND } from "./book";
+import { ASK_NEW_VERSION_COMMAND, hasNewVersion, NEW_VERSION_COMMAND, newVersionOf } from "./earlier-version";
 import { keptVersionsOf } from "./kept-versions";
 import { findGoingDeeper, onDidRead, openAt, resume } from "./opening";
 import { type OwnCopy, switchTo } from "./own-copy";
@@ -12,10 +13,13 @@ import { progressOf, watchProgress } from "./progress";
 import { Reading } from "./reading";
 import { onDidReplace } from "./replacing";
 import { replaceIfMissing } from "./restoring";
+import { featsOfCell } from "./rounds";
 import type { Sessions } from "./sessions";
 import { testTicket, ticketAt } from "./terminal";
-import { openExercise, openNewVersion } from "./upgrading";
+import { askAboutNewVersion, openExercise, openNewVersion, openRound } from "./upgrading";
 import { courseOf, fileOf, findWorkspace } from "./workspace";
+
+const ROUND_COMMAND = "fundamentals.openRound";
 
 /** VS Code remembers by its ID whether a row is expanded. */
 type Row = { id: string; entry: Entry } | { item: vscode.TreeItem };
@@ -51,7 +55,7 @@ export function addCourseView(
     vscode.window.registerTreeDataProvider<Row>("fundamentals.course", {
       onDidChangeTreeData: changed.event,
       getChildren: (row) => row && "entry" in row
-        ? [...rowsOf(row.entry.children, row.id), ...keptVersionRows(row.entry)]
+        ? [...roundRows(row.entry), ...rowsOf(row.entry.children, row.id), ...versionRows(row.entry, context)]
         : [...ownCopy.elsewhere ? [rowToOwnCopy()] : shortcuts(reading), ...rowsOf(outline, "")],
       getTreeItem: (row) => {
         if ("item" in row) return row.item;
@@ -63,7 +67,15 @@ export function addCourseView(
       },
     }),
     vscode.commands.registerCommand("fundamentals.open", openEntry),
+    vscode.commands.registerCommand(ROUND_COMMAND, async (path: string, round: Round) => {
+      if (await replaceIfMissing(path, context)) await openRound(path, round, context, sessions);
+    }),
     vscode.commands.registerCommand(NEW_VERSION_COMMAND, (path: string) => openNewVersion(path, context, sessions)),
+    vscode.commands.registerCommand(ASK_NEW_VERSION_COMMAND, (chosen: unknown) => {
+      const active = vscode.window.activeNotebookEditor?.notebook;
+      const path = typeof chosen === "string" ? chosen : active && newVersionOf(context, active)?.path;
+      return path && askAboutNewVersion(path, context, sessions);
+    }),
     vscode.commands.registerCommand("fundamentals.testTicket",
       ({ entry }: { entry: Entry }) => testTicket(context, ticketAt(entry.path!)!)),
     vscode.commands.registerCommand("fundamentals.goBack", goBack),
@@ -92,7 +104,7 @@ export function addCourseView(
 function startOf({ route, tour }: Course): Entry {
   const hasBegun = route.some((entry) => progressOf(entry).solved > 0 || progressOf(entry).isTicked);
   if (!hasBegun && existsSync(fileOf(tour.path!).fsPath)) return tour;
-  return route.find((entry) => !progressOf(entry).isTicked) ?? route[0]!;
+  return route.find((entry) => !entry.isOptional && !progressOf(entry).isTicked) ?? route[0]!;
 }
 
 const contains = (group: Entry, entry: Entry): boolean =>
@@ -122,12 +134,38 @@ function shortcuts({ bookmark, next }: Reading): Row[] {
   return next ? [onward, commandRow("Go back", bookmark?.title, "history", "fundamentals.goBack")] : [onward];
 }
 
-function keptVersionRows({ path }: Entry): Row[] {
+function roundRows({ path, rounds = [], hasEpisode }: Entry): Row[] {
+  const episode = hasEpisode ? [commandRow("Play the episode", "in the book", "play-circle", PLAY_COMMAND, path)] : [];
+  return [...episode, ...rounds.map((round) => ({ item: roundItem(path!, round) }))];
+}
+
+/** A long title pushes the description out of view, so the icon says the same, with the signs of the game's panel. */
+function roundItem(path: string, round: Round): vscode.TreeItem {
+  const feats = featsOfCell(fileOf(path).fsPath, round.cell);
+  const description = feats.join(" and ");
+  const label = `Round: ${round.title}, ${description || "not won yet"}`;
+  const icon = feats.includes("fixed") ? "check" : "star-full";
+  return {
+    label: round.title,
+    description,
+    tooltip: label,
+    accessibilityInformation: { label },
+    iconPath: feats.length > 0 ? earnedIcon(icon) : new vscode.ThemeIcon("star-empty"),
+    command: { title: "Open", command: ROUND_COMMAND, arguments: [path, round] },
+  };
+}
+
+const earnedIcon = (id: string): vscode.ThemeIcon =>
+  new vscode.ThemeIcon(id, new vscode.ThemeColor("testing.iconPassed"));
+
+function versionRows({ path }: Entry, context: vscode.ExtensionContext): Row[] {
   if (!path?.endsWith(".ipynb")) return [];
-  return keptVersionsOf(fileOf(path).fsPath).map((name) => {
+  const kept = keptVersionsOf(fileOf(path).fsPath).map((name) => {
     const version = { path: join(dirname(path), name), heading: null };
     return commandRow("Your earlier version", name, "history", "fundamentals.open", version);
   });
+  if (!hasNewVersion(context, path)) return kept;
+  return [commandRow("New version available", undefined, "arrow-circle-up", ASK_NEW_VERSION_COMMAND, path), ...kept];
 }
 
 function groupItem({ title }: Entry, isExpanded: boolean): vscode.TreeItem {
@@ -137,14 +175,13 @@ function groupItem({ title }: Entry, isExpanded: boolean): vscode.TreeItem {
 
 function itemOf(entry: Entry, reading: Reading): vscode.TreeItem {
   const { Collapsed, None } = vscode.TreeItemCollapsibleState;
-  const item = new vscode.TreeItem(entry.title, entry.children.length === 0 ? None : Collapsed);
+  const hasRows = entry.children.length > 0 || Boolean(entry.rounds?.length);
+  const item = new vscode.TreeItem(entry.title, hasRows ? Collapsed : None);
   item.command = { title: "Open", command: "fundamentals.open", arguments: [entry] };
   if (ticketAt(entry.path!)) item.contextValue = "ticket";
   const { solved, count, isTicked } = progressOf(entry);
   if (count === 0) return item;
-  item.iconPath = isTicked
-    ? new vscode.ThemeIcon("pass-filled", new vscode.ThemeColor("testing.iconPassed"))
-    : new vscode.ThemeIcon("circle-large");
+  item.iconPath = isTicked ? earnedIcon("pass-filled") : new vscode.ThemeIcon("circle-large");
   const remark = isTicked && solved < count ? describeEarlierTick(count - solved) : remarkOn(entry, isTicked, reading);
   const showsCount = !entry.exercise && solved < count;
   item.description = remark ?? (showsCount ? `${solved}/${count}` : undefined);
@@ -156,6 +193,6 @@ function itemOf(entry: Entry, reading: Reading): vscode.TreeItem {
 
 /** A tick stands for the exercises, which can all come early in a chapter. */
 function remarkOn(entry: Entry, isTicked: boolean, reading: Reading): string | undefined {
-  if (entry.exercise) return entry.isOptional ? "optional" : undefined;
-  return isTicked && reading.isHalfRead(entry) ? "read on" : undefined;
+  if (!entry.exercise && isTicked && reading.isHalfRead(entry)) return "read on";
+  return entry.isOptional ? "optional" : undefined;
 }

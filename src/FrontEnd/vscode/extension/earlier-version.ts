@@ -1,13 +1,16 @@
-// An upgrade keeps a chapter that the reader has worked in, so its code can name something that has been removed.
+// An upgrade keeps a chapter that the reader has worked in, so it can lack new rounds, or name something that is gone.
 import { basename } from "node:path";
 import * as vscode from "vscode";
 import type { Original } from "../contract";
 import { metadataOf, NOTEBOOK_TYPE } from "./cells";
+import { editionIn } from "./notebook-files";
 import type { Output } from "./outputs";
-import { fileOf, originalOf } from "./workspace";
+import { courseOf, fileOf, originalOf } from "./workspace";
 
 export const NEW_VERSION_LABEL = "Use the New Version";
 export const NEW_VERSION_COMMAND = "fundamentals.useNewVersion";
+/** Asks before it switches. Its argument is a path within the workspace, or else it takes the active notebook. */
+export const ASK_NEW_VERSION_COMMAND = "fundamentals.askAboutNewVersion";
 
 /** Adds the possible cause to a cell's compile errors, if its notebook is from an earlier version of the course. */
 export function explainEarlierVersion(
@@ -27,8 +30,8 @@ export function offerNewVersion(context: vscode.ExtensionContext): vscode.Dispos
   return vscode.notebooks.registerNotebookCellStatusBarItemProvider(NOTEBOOK_TYPE, {
     provideCellStatusBarItems({ notebook, outputs }) {
       const hasFailed = outputs.some(({ metadata }) => isCompileErrorInCell(metadata?.originalError as Output));
-      const original = hasFailed ? originalOf(context, notebook) : undefined;
-      if (!original || !isEarlierVersion(notebook, original) || !isInPlaceOf(notebook, original)) return undefined;
+      const original = hasFailed ? newVersionOf(context, notebook) : undefined;
+      if (!original) return undefined;
       const item = new vscode.NotebookCellStatusBarItem(
         `$(arrow-circle-up) ${NEW_VERSION_LABEL}`, vscode.NotebookCellStatusBarAlignment.Left);
       item.tooltip = `Get the course's current ${basename(original.path)}, and keep yours beside it.`;
@@ -37,6 +40,39 @@ export function offerNewVersion(context: vscode.ExtensionContext): vscode.Dispos
       return item;
     },
   });
+}
+
+/** Shows the manifest's button in the toolbar of a kept chapter. */
+export function announceNewVersion(context: vscode.ExtensionContext): vscode.Disposable {
+  const update = (): void => {
+    const notebook = vscode.window.activeNotebookEditor?.notebook;
+    const original = notebook && newVersionOf(context, notebook);
+    void vscode.commands.executeCommand("setContext", "fundamentals.hasNewVersion", original !== undefined);
+  };
+  update();
+  return vscode.Disposable.from(
+    vscode.window.onDidChangeActiveNotebookEditor(update),
+    vscode.workspace.onDidChangeNotebookDocument(({ metadata }) => metadata && update()),
+  );
+}
+
+/** Finds the course's notebook that could replace this one, if that is newer. */
+export function newVersionOf(
+  context: vscode.ExtensionContext, notebook: vscode.NotebookDocument,
+): Original | undefined {
+  const original = originalOf(context, notebook);
+  return original && isEarlierVersion(notebook, original) && isInPlaceOf(notebook, original) ? original : undefined;
+}
+
+/** Says the same of a notebook that may be closed, given its path within the workspace. */
+export function hasNewVersion(context: vscode.ExtensionContext, path: string): boolean {
+  const original = courseOf(context).notebooks.find((notebook) => notebook.path === path);
+  try {
+    return original !== undefined && editionIn(fileOf(path).fsPath) !== original.edition;
+  } catch {
+    // Opening the notebook reports that it's missing or damaged.
+    return false;
+  }
 }
 
 export function isEarlierVersion(notebook: vscode.NotebookDocument, original: Original): boolean {

@@ -10,9 +10,14 @@ export interface FileCell {
   execution_count?: number | null;
 }
 
-export function cellsIn(file: string): FileCell[] {
-  return (JSON.parse(readFileSync(file, "utf8").trimStart()) as { cells: FileCell[] }).cells;
+interface NotebookFile {
+  cells: FileCell[];
+  metadata: { course?: { edition?: string } };
 }
+
+const read = (file: string): NotebookFile => JSON.parse(readFileSync(file, "utf8").trimStart()) as NotebookFile;
+
+export const cellsIn = (file: string): FileCell[] => read(file).cells;
 
 export const sourceOf = ({ source }: FileCell): string => [source].flat().join("").replaceAll("\r\n", "\n");
 
@@ -27,8 +32,7 @@ export function hasWork(notebook: string, original: string): boolean {
 
 /** Reads which version of the course's notebook a file started as. It throws if the file can't be read. */
 export function editionIn(file: string): string | undefined {
-  const notebook = JSON.parse(readFileSync(file, "utf8").trimStart()) as { metadata: { course?: { edition?: string } } };
-  return notebook.metadata.course?.edition;
+  return read(file).metadata.course?.edition;
 }
 
 /**

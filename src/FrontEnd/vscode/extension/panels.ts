@@ -4,7 +4,9 @@ import { CONTROLS_MIME_TYPE } from "../../shared/controls/state";
 import { hash } from "../../shared/hash";
 import type { CodeEdited, ControlRequest, ControlResponse, PanelKey } from "../contract";
 import { codeCells, isLeftToStarter, keyOf } from "./cells";
+import { openAt } from "./opening";
 import { IS_PREVIEW, type OwnCopy } from "./own-copy";
+import { findNextRound } from "./round-places";
 import { featsIn, saveFeat } from "./rounds";
 import type { Runner } from "./runner";
 import { openExplanation } from "./text-cells";
@@ -18,7 +20,9 @@ const NO_RUN = "The cell couldn't run.";
 
 /** @param runnerOf Returns undefined unless the notebook has our kernel selected. */
 export function answerPanels(
-  ownCopy: OwnCopy, runnerOf: (notebook: vscode.NotebookDocument) => Runner | undefined,
+  context: vscode.ExtensionContext,
+  ownCopy: OwnCopy,
+  runnerOf: (notebook: vscode.NotebookDocument) => Runner | undefined,
 ): vscode.Disposable {
   const channel = vscode.notebooks.createRendererMessaging("fundamentals.chart");
   const edits = vscode.workspace.onDidChangeNotebookDocument(({ notebook, cellChanges }) => {
@@ -33,12 +37,15 @@ export function answerPanels(
     const [request, runner] = [message as ControlRequest, runnerOf(editor.notebook)];
     if (request.type === "stop") return runner?.interrupt();
     if (request.type === "won") return openExplanation(editor, request.cell);
+    const key = request.key ?? findPanel(editor.notebook, request.hash);
+    const nextRound = (): number | undefined => key && findNextRound(context, editor.notebook, key[0]);
+    if (request.type === "next") return goTo(editor.notebook, nextRound());
     const { id } = request;
     const send = (response: ControlResponse): void => void channel.postMessage(response, editor);
-    const key = request.key ?? findPanel(editor.notebook, request.hash);
     if (request.type === "feats") {
       if (key && request.feat) saveFeat(editor.notebook, key, request.feat);
-      return send({ id, type: "feats", feats: key ? featsIn(editor.notebook, key) : [] });
+      const feats = key ? featsIn(editor.notebook, key) : [];
+      return send({ id, type: "feats", feats, hasNextRound: nextRound() !== undefined });
     }
     if (request.type === "compare") {
       return send({ id, type: "compared", isEdited: !key || !runner || runner.isEdited(key[0]) });
@@ -61,6 +68,13 @@ export function answerPanels(
     }
   });
   return vscode.Disposable.from(edits, requests);
+}
+
+async function goTo({ uri }: vscode.NotebookDocument, cell: number | undefined): Promise<void> {
+  if (cell === undefined) return;
+  await openAt(uri, cell);
+  // Otherwise the keyboard's focus would stay on the button, which is now out of view.
+  await vscode.commands.executeCommand("notebook.cell.quitEdit");
 }
 
 function explainMissingKernel({ uri }: vscode.NotebookDocument): string {

@@ -4,6 +4,7 @@ import { dirname, join } from "node:path";
 import type { Disposable } from "vscode";
 import { hasTick } from "../../saved-work/data/tick";
 import type { Course, Entry } from "../contract";
+import { ANSWERS_FILE } from "./answers";
 import { findWorkspace, readJson } from "./workspace";
 
 /** Counts an exercise, or a notebook's exercises apart from the optional ones. */
@@ -17,10 +18,11 @@ export function progressOf(entry: Entry): { solved: number; count: number; isTic
   };
 }
 
-/** Polls the progress files, because VS Code's watcher can start seconds late and doesn't report earlier changes. */
+/** Polls the files with ticks, because VS Code's watcher can start seconds late and doesn't report earlier changes. */
 export function watchProgress({ outline }: Course, onChange: () => void): Disposable[] {
-  if (findWorkspace() === undefined) return [];
-  return [...new Set(outline.flatMap(progressFilesOf))].map((file) => {
+  const workspace = findWorkspace();
+  if (workspace === undefined) return [];
+  return [join(workspace, ANSWERS_FILE), ...new Set(outline.flatMap(progressFilesOf))].map((file) => {
     watchFile(file, { interval: 500, persistent: false }, onChange);
     return { dispose: () => unwatchFile(file, onChange) };
   });

@@ -218,7 +218,7 @@ export class Runner {
     }
   }
 
-  /** A cell may have been needed only because it could have changed a variable, and its run has shown that it doesn't. */
+  /** A cell may be needed only in case it changes a variable, and even a failed run can rule that out. */
   async #stillNeeds(cell: vscode.NotebookCell, failed: Node): Promise<boolean> {
     const target = (await this.session.analyze()).find((node) => node.cell === cell);
     return [...target?.needs ?? []].some(({ key }) => key === failed.key);

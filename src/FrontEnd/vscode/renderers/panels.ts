@@ -15,8 +15,10 @@ export class Panels {
   readonly #byKey = new Map<string, ControlPanel>();
   readonly #addresses = new WeakMap<ControlPanel, { key: PanelKey | undefined; hash: string }>();
   readonly #feats = new WeakMap<ControlPanel, Feat[]>();
+  readonly #hasNextRound = new WeakMap<ControlPanel, boolean>();
   readonly #listeners = new Map<number, (response: ControlResponse) => void>();
   #lastId = 0;
+  #lastFocused: HTMLElement | undefined;
 
   constructor(private readonly context: RendererContext<unknown>, private readonly renderChart: RenderChart) {
     context.onDidReceiveMessage?.((message: ControlResponse | CodeEdited) =>
@@ -25,6 +27,7 @@ export class Panels {
       const cell = this.#addresses.get(target as ControlPanel)?.key?.[0];
       if (cell !== undefined) this.#send({ type: "won", cell });
     });
+    document.addEventListener("focusin", (event) => { this.#lastFocused = event.composedPath()[0] as HTMLElement; });
     ControlPanel.connect({
       canMove: () => context.postMessage !== undefined,
       move: (panel, read) => this.#move(panel, read),
@@ -33,6 +36,9 @@ export class Panels {
       isEdited: (panel) => this.#compare(panel),
       featsOf: (panel) => this.#feats.get(panel) ?? [],
       saveFeat: (panel, feat) => this.#syncFeats(panel, feat),
+      nextRound: (panel) => this.#hasNextRound.get(panel)
+        ? () => this.#send({ type: "next", ...this.#addresses.get(panel)! })
+        : undefined,
     });
   }
 
@@ -45,14 +51,24 @@ export class Panels {
     this.#identify(panel, key, hash(item.text()));
     place.replaceChildren(panel);
     this.#syncFeats(panel);
-    if (!old?.take(fresh)) await window.drawCharts!(panel);
+    if (old?.take(fresh)) this.#restoreFocus(old);
+    else await window.drawCharts!(panel);
+  }
+
+  /** A run takes its cell's panel out of the frame, which drops the focus. The reader may have moved on since. */
+  #restoreFocus(panel: ControlPanel): void {
+    const isDropped = document.hasFocus() && document.activeElement === document.body;
+    const control = this.#lastFocused;
+    if (isDropped && control && panel.shadowRoot!.contains(control)) control.focus({ preventScroll: true });
   }
 
   #syncFeats(panel: ControlPanel, feat?: Feat): void {
     const id = ++this.#lastId;
     this.#listeners.set(id, (response) => {
       this.#listeners.delete(id);
-      if (response.type === "feats") this.#feats.set(panel, response.feats);
+      if (response.type !== "feats") return;
+      this.#feats.set(panel, response.feats);
+      this.#hasNextRound.set(panel, response.hasNextRound);
       panel.updateTick();
     });
     this.#send({ type: "feats", id, ...this.#addresses.get(panel)!, feat });
