@@ -44,6 +44,8 @@ internal sealed class CodeServer : IAsyncDisposable
     /// <summary>Gets a value indicating whether every folder is trusted from the start.</summary>
     public bool IsTrusted { get; init; }
 
+    public ViewportSize WindowSize { get; init; } = new() { Width = 1360, Height = 900 };
+
     /// <summary>Gets the IDs of the processes that run this profile's copy of the engine.</summary>
     public IReadOnlyList<int> Engines =>
     [
@@ -125,7 +127,7 @@ internal sealed class CodeServer : IAsyncDisposable
         _browser = await OfflineBrowser.LaunchAsync(_playwright);
         await _server.SaysAsync("HTTP server listening");
 
-        var page = await _browser.NewPageAsync(new() { ViewportSize = new() { Width = 1360, Height = 900 } });
+        var page = await _browser.NewPageAsync(new() { ViewportSize = WindowSize });
         page.SetDefaultTimeout((float)Patience.Limit.TotalMilliseconds);
         var payload = notebook is null ? "" : $"&payload={Uri.EscapeDataString(PayloadToOpen(notebook))}";
         await page.GotoAsync($"http://127.0.0.1:{_port}/?folder={Uri.EscapeDataString(Workspace)}{payload}");

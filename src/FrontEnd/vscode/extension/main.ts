@@ -6,12 +6,13 @@ import { addCompletion } from "./completion";
 import { Controller } from "./controller";
 import { addCourseView } from "./course-view";
 import { addDefinitions } from "./definitions";
-import { offerNewVersion } from "./earlier-version";
+import { announceNewVersion, offerNewVersion } from "./earlier-version";
 import { addExport, resumeFromExport } from "./export";
 import { addFixes } from "./fixes";
 import { addKeyboardAccess } from "./keyboard";
 import { addLanguageFeatures } from "./language";
 import { addNewNotebook } from "./new-notebook";
+import { showOpeners } from "./opener";
 import { prepareNotebooks } from "./opening";
 import { OwnCopy } from "./own-copy";
 import { addRestoring } from "./restoring";
@@ -38,6 +39,7 @@ export function activate(context: vscode.ExtensionContext): void {
     followRenames(),
     addRestoring(context, sessions),
     offerNewVersion(context),
+    announceNewVersion(context),
     addLanguageFeatures(sessions),
     addCompletion(sessions),
     addFixes(sessions),
@@ -49,6 +51,7 @@ export function activate(context: vscode.ExtensionContext): void {
     addExport(context),
     addNewNotebook(context),
     addStepping(),
+    showOpeners(),
     prepareNotebooks(context, controller.id),
     vscode.workspace.onDidGrantWorkspaceTrust(() => checkVersion(context)),
   );

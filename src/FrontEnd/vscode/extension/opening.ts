@@ -28,6 +28,12 @@ interface Place {
   showsSelected: boolean;
 }
 
+/** Above the game that a chapter opens with, there are only the title, setup code and at most a heading. */
+export const LAST_OPENER_CELL = 4;
+
+/** The scroll to that game doesn't count as leaving the top, because it happens again the next time. */
+const isAtTop = ({ selected, top }: Place): boolean => selected === 0 && top <= LAST_OPENER_CELL;
+
 const placeKey = (notebook: vscode.Uri): string => `place ${notebook.toString()}`;
 
 /** The editors that have been folded and scrolled to their place. */
@@ -36,6 +42,11 @@ const read = new vscode.EventEmitter<vscode.NotebookEditor>();
 
 /** Fires when the reader turns to a notebook, scrolls it or selects a cell. */
 export const onDidRead = read.event;
+
+const openedAtTop = new vscode.EventEmitter<vscode.NotebookEditor>();
+
+/** Fires when a notebook has been folded, and neither a link nor the reader's place leads further down. */
+export const onDidOpenAtTop = openedAtTop.event;
 
 export function prepareNotebooks(context: vscode.ExtensionContext, controller: string): vscode.Disposable {
   const prepared = new WeakSet<vscode.NotebookEditor>();
@@ -51,6 +62,8 @@ export function prepareNotebooks(context: vscode.ExtensionContext, controller: s
     if (!vscode.window.visibleNotebookEditors.includes(editor)) return void prepared.delete(editor);
     restorePlace(editor, place);
     placed.add(editor);
+    const showsTop = place ? isAtTop(place) : editor.visibleRanges[0]?.start === 0;
+    if (showsTop && editor.selection.start === 0) openedAtTop.fire(editor);
     read.fire(editor);
   };
   const remember = (editor: vscode.NotebookEditor): void => {
@@ -96,9 +109,9 @@ function restorePlace(editor: vscode.NotebookEditor, place: Place | undefined): 
   const isThere = place.showsSelected
     ? isInView(editor, editor.notebook.cellAt(place.selected))
     : place.top === editor.visibleRanges[0]?.start;
-  if (isThere) return;
+  if (isThere && !isAtTop(place)) return;
   // Anywhere below the top, the cells above would push it out of the window once they have been measured.
-  const index = place.showsSelected ? place.selected : place.top;
+  const index = place.showsSelected || isAtTop(place) ? place.selected : place.top;
   editor.revealRange(new vscode.NotebookRange(index, index + 1), vscode.NotebookEditorRevealType.AtTop);
 }
 

@@ -48,6 +48,28 @@ export async function showControls(id: string): Promise<void> {
   });
 }
 
+/**
+ * Fits a notebook's first game into the window, unless the reader scrolls first. It draws a diagram smaller before it
+ * scrolls, so that the story above stays in view.
+ */
+export async function showOpener(id: string): Promise<void> {
+  const panel = (): HTMLElement | null => document.getElementById(id)?.querySelector("control-panel") ?? null;
+  const picture = (): HTMLElement | null =>
+    [...panel()?.querySelectorAll<HTMLElement>("img, .plot:has(svg)") ?? []].at(-1) ?? null;
+  const start = await visibleTop();
+  await until(() => picture() !== null && isLaidOut(id), AWAIT_OUTPUT_MS);
+  const { top, bottom } = await visiblePart();
+  const game = measure([panel(), picture()]);
+  if (!game || game.bottom <= bottom || Math.abs(top - start) > TOLERANCE_PX) return;
+  // A panel that has shrunk its picture offers to enlarge it, which has to keep working.
+  const isFullSize = Number(getComputedStyle(picture()!).getPropertyValue("--shrink") || 1) === 1;
+  if (isFullSize) panel()!.classList.add("compact");
+  await scroll((view) => {
+    const span = measure([panel(), picture()]);
+    return span && nearestTop(span, view);
+  });
+}
+
 /** Scrolls just far enough to show consecutive parts of a text. Tall ones show their top. */
 export async function showParts(parts: HTMLElement[]): Promise<void> {
   // VS Code hides a text outside the window, and gives it its position only when it comes back.

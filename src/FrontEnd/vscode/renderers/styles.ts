@@ -36,6 +36,8 @@ const OWN = `
   [style*="visibility: hidden"] > .output_container { clip-path: inset(50%); }
   /* A round's tick sticks out at the top. */
   control-panel { max-width: 900px; padding-top: 0.75em; }
+  /* The smallest scale that fit.ts uses. */
+  control-panel.compact diagram-view { --shrink: 0.8; }
 control-panel img, diagram-view img { max-width: 100%; }
 control-panel pre { margin: 0.5em 0; white-space: pre-wrap; }
 .chart { max-width: 900px; margin: 0; color: var(--text); }`;

@@ -9,16 +9,17 @@ import { guessLine, showGuess } from "../../shared/guess";
 import { hash } from "../../shared/hash";
 import { Question } from "../../shared/question";
 import type {
-  ExplanationState, HideOutputs, KeyboardMessage, KeyboardRequest, OpenExplanation, Prediction, ShowControls, ShowStale,
-  ShowVerdict, StaleRequest, TextRequest, TextState,
+  ExplanationState, HideOutputs, KeyboardMessage, KeyboardRequest, OpenExplanation, Prediction, ShowControls,
+  ShowOpener, ShowStale, ShowVerdict, StaleRequest, TextRequest, TextState,
 } from "../contract";
 import { hideOutputs } from "./hidden-outputs";
 import { keepAnswersUnspoken, menuOf, press, showShortcut, usesScreenReader } from "./keyboard";
-import { showControls, showOutput, showParts, showVerdict } from "./scrolling";
+import { showControls, showOpener, showOutput, showParts, showVerdict } from "./scrolling";
 import { StaleMarks } from "./stale-marks";
 import { loadStyles } from "./styles";
 
-type Message = TextState | OpenExplanation | HideOutputs | ShowVerdict | ShowControls | ShowStale | KeyboardMessage;
+type Message =
+  TextState | OpenExplanation | HideOutputs | ShowVerdict | ShowControls | ShowOpener | ShowStale | KeyboardMessage;
 
 interface MarkdownIt {
   renderer: { render(tokens: unknown, options: unknown, env?: { outputItem?: { metadata?: { id?: string } } }): string };
@@ -205,6 +206,7 @@ export const activate: ActivationFunction = async (context) => {
     else if ("hidden" in message) hideOutputs(message.hidden);
     else if ("stale" in message) marks.show(message.stale);
     else if ("controlsOf" in message) void showControls(message.controlsOf);
+    else if ("opener" in message) void showOpener(message.opener);
     else if ("outputIds" in message) void presentVerdict(message);
     else void updateText(message);
   });
