@@ -37,6 +37,8 @@ export class RoundScene extends GameScene {
     const { notebook, runner, session } = this.chapter;
     const game = cellOf(this.chapter, this.screen.cell);
     for (const cell of notebook.editsBehind(game)) replaceEdit(session, cell, cell.original);
+    // Otherwise the cells would get their code only after this.
+    session.refresh();
     if (notebook.isStale(game)) runner.run(game);
     this.follow();
   }

@@ -152,6 +152,7 @@ input:not([type=range]) { flex: none; width: 1.15em; height: 1.15em; }
 /* So does this. */
 .next-round { position: absolute; right: 0.9em; bottom: -1.55em; font-size: 0.95em; font-weight: 650; }
 .next-round { color: var(--paper); background: var(--win); border-color: var(--win); }
+.inputs:has(.next-round:not([hidden])) { z-index: 1; }
 .next-round::after { content: " \u2193" / ""; }
 .announcement { width: 1px; height: 1px; margin: -1px 0 0; overflow: hidden; clip-path: inset(50%); }
 .goal b { color: var(--task); }
