@@ -85,7 +85,7 @@ internal static class RecordedMoveCosts
         page.Response += (_, response) => responses.Add(response);
         await page.GotoAsync(chapter.AbsoluteUri, new() { WaitUntil = WaitUntilState.NetworkIdle });
         using var compressed = new MemoryStream();
-        foreach (var response in responses.Where(each => each.Url.StartsWith("http", StringComparison.Ordinal)).ToList())
+        foreach (var response in responses.FindAll(each => each.Url.StartsWith("http", StringComparison.Ordinal)))
         {
             await using var zip = new GZipStream(compressed, CompressionLevel.Optimal, leaveOpen: true);
             await zip.WriteAsync(await response.BodyAsync());

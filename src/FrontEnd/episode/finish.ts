@@ -16,7 +16,9 @@ export function createFinish({ screens, next, chapter: title }: EpisodeData, cha
     exercise
       ? way("Solve the exercise", exercise.title, `${location.pathname}#${exercise.anchor}`)
       : way("Read it", title, location.pathname),
-    next ? way("Play the next episode", next.title, next.address) : way("Choose a chapter", "All chapters", "index.html"),
+    next
+      ? way("Play the next episode", next.title, next.address)
+      : way("Choose a chapter", "All chapters", "index.html"),
   ];
   const reading = element("a", { href: location.pathname }, title);
   return element("section", { className: "screen finish" },

@@ -10,7 +10,8 @@ import { cellOf, type Chapter } from "./scene";
 const EDITED = "You've changed this round's code, so it may be unbeatable. ";
 
 export class RoundScene extends GameScene {
-  readonly #edited = element("p", { className: "edited" }, EDITED, workButton("Restore the original", () => this.#restore()));
+  readonly #edited = element("p", { className: "edited" }, EDITED,
+    workButton("Restore the original", () => this.#restore()));
 
   constructor(screen: Screen, chapter: Chapter, label: string, goOn: () => void) {
     super(screen, chapter, label, goOn, "Show me");

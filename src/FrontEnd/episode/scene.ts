@@ -21,7 +21,8 @@ export const cellOf = ({ notebook }: Chapter, key: string): LiveCell =>
 export const prose = (className: string, innerHTML: Html = ""): HTMLElement => element("div", { className, innerHTML });
 
 export function heading(label: string, title: string, ...text: Content[]): HTMLElement {
-  return element("header", {}, element("p", { className: "kind" }, label), element("h1", { tabIndex: -1 }, title), ...text);
+  const kind = element("p", { className: "kind" }, label);
+  return element("header", {}, kind, element("h1", { tabIndex: -1 }, title), ...text);
 }
 
 /** A screen with nothing to win. The others extend it. */

@@ -220,7 +220,8 @@ export class Notebook {
     const node = this.nodeOf(game);
     const isDesign = (other: CellNode): boolean =>
       other === node || node.calls.has(other) || other.symbols.isGlobal || !this.#cells[other.index]!.data;
-    return [...node.needs, node].filter(isDesign).map(({ index }) => this.#cells[index]!).filter(({ isEdited }) => isEdited);
+    const design = [...node.needs, node].filter(isDesign).map(({ index }) => this.#cells[index]!);
+    return design.filter(({ isEdited }) => isEdited);
   }
 
   /** Whether the cell's output comes from the book's code alone. */

@@ -23,7 +23,8 @@ export function connectPanels(notebook: Notebook, runner: Runner, session: Sessi
     canMove: (panel) => cellOf(panel) !== undefined,
     async move(panel, read) {
       const cell = cellOf(panel)!;
-      const innerHTML = await recordings.find(cell, read) ?? await runner.move(cell, panelsOf(cell).indexOf(panel), read);
+      const recorded = await recordings.find(cell, read);
+      const innerHTML = recorded ?? await runner.move(cell, panelsOf(cell).indexOf(panel), read);
       return element("template", { innerHTML }).content.firstElementChild as HTMLElement;
     },
     nextRound(panel) {

@@ -7,7 +7,7 @@ using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Book.Episodes;
 
-/// <summary>A notebook's own games, one per screen. docs/episodes.md describes the metadata that it's read from.</summary>
+/// <summary>A notebook's own games, one per screen. docs/episodes.md describes its metadata.</summary>
 /// <param name="Title">What the player sets out to do.</param>
 /// <param name="Screens">Its screens in order, without the finish.</param>
 internal sealed record Episode(string Title, IReadOnlyList<Screen> Screens)

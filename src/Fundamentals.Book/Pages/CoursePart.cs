@@ -72,7 +72,7 @@ internal sealed record CoursePart(string Title, IReadOnlyList<CourseChapter> Ent
 /// <param name="Outcome">What its reader will be able to do.</param>
 internal sealed record CourseChapter(string File, string Outcome)
 {
-    /// <summary>Gets a value indicating whether Next and Continue skip it, unless they start from such a chapter.</summary>
+    /// <summary>Gets a value indicating whether Next and Continue skip it, except from another such one.</summary>
     public bool IsOptional { get; init; }
 
     /// <summary>Gets a later chapter that its reader is ready for, or null.</summary>

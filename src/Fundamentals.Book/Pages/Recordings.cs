@@ -21,7 +21,7 @@ internal sealed class Recordings(string notebook)
 
     /// <summary>Gets the IDs of the cells that have one.</summary>
     public IReadOnlyList<string> Cells => Directory.Exists(_folder)
-        ? [.. Directory.GetFiles(_folder, $"*{Ending}").Select(path => Path.GetFileName(path)[..^Ending.Length]).Order()]
+        ? [.. Directory.GetFiles(_folder, $"*{Ending}").Select(CellOf).Order(StringComparer.Ordinal)]
         : [];
 
     /// <summary>Reads a cell's recording as JSON. Returns null if it's missing or damaged.</summary>
@@ -29,7 +29,8 @@ internal sealed class Recordings(string notebook)
     {
         try
         {
-            using var reader = new StreamReader(new GZipStream(File.OpenRead(PathOf(cell)), CompressionMode.Decompress));
+            using var zip = new GZipStream(File.OpenRead(PathOf(cell)), CompressionMode.Decompress);
+            using var reader = new StreamReader(zip);
             return reader.ReadToEnd();
         }
         catch (Exception e) when (e is IOException or InvalidDataException)
@@ -56,6 +57,8 @@ internal sealed class Recordings(string notebook)
     /// <summary>Wraps a cell's recording in a module, because a page's security policy lets it fetch no data.</summary>
     public string ToScript(string cell) =>
         $"// {OwnFile.Mark}\nexport default \"{Convert.ToBase64String(File.ReadAllBytes(PathOf(cell)))}\";\n";
+
+    private static string CellOf(string path) => Path.GetFileName(path)[..^Ending.Length];
 
     private string PathOf(string cell) => Path.Combine(_folder, cell + Ending);
 }

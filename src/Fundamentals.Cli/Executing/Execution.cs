@@ -8,8 +8,9 @@ namespace Fundamentals.Cli.Executing;
 /// <param name="Executed">The same with the outputs of the run, or null where there was none to its end.</param>
 /// <param name="Failure">Why not, or null.</param>
 /// <param name="Duration">How long it took.</param>
-internal sealed record Execution(string Name, NotebookDocument Document, NotebookDocument? Executed, string? Failure, TimeSpan Duration)
+internal sealed record Execution(
+    string Name, NotebookDocument Document, NotebookDocument? Executed, string? Failure, TimeSpan Duration)
 {
-    /// <summary>Gets the recorded moves of its games by their cells' IDs, or null if it isn't one of the chapters.</summary>
+    /// <summary>Gets the recorded moves of its games by their cells' IDs, or null unless it's a chapter.</summary>
     public IReadOnlyDictionary<string, string>? Recordings { get; init; }
 }

@@ -35,7 +35,8 @@ internal sealed class NotebookWorker(string folder, Predicate<NotebookDocument>?
         var result = Path.Combine(_scratch.CreateSubdirectory((++_count).ToString(CultureInfo.InvariantCulture)).FullName, "result.ipynb");
         if (_process is null or { HasExited: true })
             Start();
-        var order = new WorkerOrder(document.Path, result, recordsMutations?.Invoke(document) == true, HasRecordings(document));
+        var order = new WorkerOrder(
+            document.Path, result, recordsMutations?.Invoke(document) == true, HasRecordings(document));
         await _process!.StandardInput.WriteLineAsync(JsonSerializer.Serialize(order));
         await _process.StandardInput.FlushAsync(cancellationToken);
         var failure = await FailureAsync(name, progress, cancellationToken);

@@ -4,7 +4,7 @@ using Fundamentals.Notebooks.Controls;
 
 namespace Fundamentals.Cli.Recording;
 
-/// <summary>Lists what a reader is likely to try next in a game. A move is the positions that a page would send.</summary>
+/// <summary>Lists what a reader is likely to try in a game. A move is the positions that a page would send.</summary>
 internal static class LikelyMoves
 {
     private const string AttackKey = "attack";

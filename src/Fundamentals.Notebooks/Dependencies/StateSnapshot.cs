@@ -126,7 +126,9 @@ internal sealed class StateSnapshot
 
     // An immutable object's caches change nothing that a cell can see.
     private static FieldInfo[] StateOf(Type type) =>
-        type.GetCustomAttribute<ImmutableObjectAttribute>(inherit: false)?.Immutable == true ? [] : InstanceFields(type);
+        type.GetCustomAttribute<ImmutableObjectAttribute>(inherit: false) is { Immutable: true }
+            ? []
+            : InstanceFields(type);
 
     // An exception's native pointers only describe where it was thrown.
     private static FieldInfo[] InstanceFields(Type type) =>

@@ -72,7 +72,8 @@ internal sealed class EpisodePlayer(IPage page, string notebook, Hand hand)
     private JsonNode ResultOf(string cell, string move)
     {
         var recording = JsonNode.Parse(new Recordings(Book.PathOf(notebook)).Read(cell)!)!;
-        var html = string.Concat(recording["moves"]![move]!.AsArray().Select(piece => recording["pieces"]![(int)piece!]));
+        var pieces = recording["moves"]![move]!.AsArray();
+        var html = string.Concat(pieces.Select(piece => recording["pieces"]![(int)piece!]));
         return JsonNode.Parse(WebUtility.HtmlDecode(html.Split('"')[1]))!;
     }
 }

@@ -44,8 +44,8 @@ public sealed class LiveEpisodeTests(LiveEngine engine) : IAsyncLifetime
         await OpenAsync(notebook, "?play");
         List<string> complaints = [];
 
-        await WinAsync(
-            notebook, new Keys(_page), async screen => complaints.AddRange(await Axe.ComplaintsAsync(_page, screen.Id)));
+        await WinAsync(notebook, new Keys(_page), async screen =>
+            complaints.AddRange(await Axe.ComplaintsAsync(_page, screen.Id)));
 
         Assert.Empty(complaints);
     }
@@ -179,7 +179,7 @@ public sealed class LiveEpisodeTests(LiveEngine engine) : IAsyncLifetime
     {
         (var context, _book) = await engine.NewVisitorAsync(new()
         {
-            ViewportSize = isPhone ? new() { Width = 390, Height = 844 } : new() { Width = 1280, Height = LaptopHeight },
+            ViewportSize = new() { Width = isPhone ? 390 : 1280, Height = LaptopHeight },
             HasTouch = isPhone,
             IsMobile = isPhone,
             ReducedMotion = ReducedMotion.Reduce,
@@ -187,7 +187,8 @@ public sealed class LiveEpisodeTests(LiveEngine engine) : IAsyncLifetime
         });
 
         // Otherwise a desktop would start the engine ahead of the reader, needed or not.
-        await context.AddInitScriptAsync("Object.defineProperty(navigator, 'connection', { value: { saveData: true } })");
+        await context.AddInitScriptAsync(
+            "Object.defineProperty(navigator, 'connection', { value: { saveData: true } })");
         context.Request += (_, request) => _requests.Add(request.Url);
         _page = await context.NewPageAsync();
         _page.PageError += (_, error) => _errors.Add(error);

@@ -1,8 +1,8 @@
 namespace Fundamentals.Faults;
 
 /// <summary>
-/// Lets one node fall behind in several ways. It's held up until its successor crashes (<see cref="Takeovers"/>), or its
-/// calls are all slow (<see cref="DelayStack"/>), or it misses a message, and then the nodes that know better fail.
+/// Lets one node fall behind. It's held up until its successor crashes (<see cref="Takeovers"/>), or its calls are all
+/// slow (<see cref="DelayStack"/>), or it misses a message, and then the nodes that know better fail.
 /// Or work goes around it, and its caller then forgets that (<see cref="Detours"/>). In each, the faults are far
 /// apart, so pairs that follow the retries miss them.
 /// </summary>
