@@ -70,8 +70,8 @@ List<string> ListStruck(Simulation sim)
 bool ReadsPrimaryNeedlessly(Simulation sim)
 {
     var messages = sim.Trace.Events.Select(each => each.Message).OfType<Message>().ToList();
-    var hasStaleAnswer = messages.Any(m => m is { From: "Replica", Body: Copy { Value: "Elm St" } });
-    return !hasStaleAnswer && messages.Any(m => m is { To: "Primary", Body: Read });
+    var wasStale = messages.Any(m => m is { From: "Replica", Body: Copy { Value: "Elm St" } });
+    return !wasStale && messages.Any(m => m is { To: "Primary", Body: Read });
 }
 
 void VisitProfile(Simulation sim, Func<Client, Task<string>> visit)
@@ -86,7 +86,7 @@ void VisitProfile(Simulation sim, Func<Client, Task<string>> visit)
     bool AreOnlyCopiesStruck() => sim.Faults.Schedule.Faults
         .All(each => each.Fault is { Nodes: ["Primary"], Others: ["Replica"] });
     sim.Eventually("Ann sees her new address", () => showsSaved(ann) || !AreOnlyCopiesStruck());
-    sim.Eventually("an up-to-date replica spares the primary the reload",
+    sim.Eventually("the reload leaves the primary alone while the replica is up to date",
         () => HasFault(sim) || !ReadsPrimaryNeedlessly(sim));
     sim.RunFor(2.Minutes);
 }

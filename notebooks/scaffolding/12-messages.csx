@@ -28,11 +28,11 @@ void AddDatabase(Simulation sim, SqlSnapshot data, Func<SqlSnapshot, string> des
     var state = describe(data);
     sim.AddDurableService("Database", db =>
     {
-        db.Map((Query query) => new Found(long.Parse(data.List(query.Sql).FirstOrDefault("0"))));
-        db.Map((ListQuery query) => data.List(query.Sql));
+        db.Map((Query query) => new Found(long.Parse(List(query.Sql).FirstOrDefault("0"))));
+        db.Map((ListQuery query) => List(query.Sql));
         db.Map((Commit commit) =>
         {
-            if (data.TryCommit(commit.Statements) is not { } committed)
+            if (RunSql(() => data.TryCommit(commit.Statements)) is not { } committed)
                 return "duplicate key";
             data = committed;
             state = describe(data);
@@ -40,6 +40,19 @@ void AddDatabase(Simulation sim, SqlSnapshot data, Func<SqlSnapshot, string> des
         });
         db.Show(() => state);
     });
+
+    IReadOnlyList<string> List(FormattableString sql) => RunSql(() => data.List(sql));
+
+    // The caller gets only an error status, so the verdict has to quote the mistake.
+    T RunSql<T>(Func<T> statements)
+    {
+        try { return statements(); }
+        catch (System.Data.Common.DbException error)
+        {
+            sim.Never($"the database refuses a statement ({error.Message})", () => true);
+            throw;
+        }
+    }
 }
 
 // The opening game.

@@ -23,7 +23,8 @@ public sealed class EpisodeShapeTests
         Assert.Equal(ScreenKind.Round, screens[0].Kind);
         Assert.InRange(screens.Count(screen => screen.Kind == ScreenKind.Round), 3, 4);
         Assert.Single(screens, screen => screen.Kind == ScreenKind.Fix);
-        Assert.NotNull(screens[^1].Listing);
+        Assert.NotEmpty(screens[^1].Listings);
+        Assert.NotNull(screens[^1].Words.Checks);
         Assert.All(screens.Where(screen => screen.Kind is ScreenKind.Round or ScreenKind.Fix),
             game => Assert.NotNull(game.Words.Hint));
     }

@@ -20,7 +20,8 @@ public sealed class ExcerptTests
         // OverloadListingTests runs this listing, because the shop has no rate limiter.
         ("08-failure-modes.ipynb", "server-defaults"),
 
-        // ResilientClientTests runs this listing, because the shop has no retry budget.
+        // ResilientClientTests runs these listings, because the shop has no retry budget.
+        ("08-failure-modes.ipynb", "helper-why"),
         ("13-staying-up.ipynb", "complete-client"),
 
         // RetriedPostTests runs this listing, which shows a mistake.

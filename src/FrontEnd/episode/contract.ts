@@ -23,7 +23,8 @@ export interface Screen {
   lesson: Html;
   hint?: Html;
   takeaway?: Html;
-  listing?: Html;
+  checks?: Html;
+  listings: Html;
   misses: NearMiss[];
   /** The setting that wins. An attack has none, and controls that it leaves out stay at their start. */
   goal?: Positions;

@@ -11,6 +11,7 @@ export function createFinish({ screens, next, chapter: title }: EpisodeData, cha
   const isFixed = screens.some((screen) => screen.kind === "fix" && isAchieved(screen, chapter));
   const result = `You won ${won} of ${rounds.length} rounds${isFixed ? ", and fixed the code" : ""}`;
   const takeaway = ({ takeaway }: Screen): HTMLElement[] => takeaway ? [element("li", {}, prose("", takeaway))] : [];
+  const checks = screens.map((screen) => screen.checks ?? "").join("");
   const exercise = readWorkData()!.exercises.findLast(({ isOptional }) => !isOptional);
   const ways = [
     exercise
@@ -23,7 +24,9 @@ export function createFinish({ screens, next, chapter: title }: EpisodeData, cha
   const reading = element("a", { href: location.pathname }, title);
   return element("section", { className: "screen finish" },
     heading("What to remember", result),
-    element("ul", {}, ...screens.flatMap(takeaway)),
+    element("div", { className: "summary" },
+      element("div", {}, element("h2", {}, "The ideas"), element("ul", {}, ...screens.flatMap(takeaway))),
+      element("div", { hidden: !checks }, element("h2", {}, "In your next code review"), prose("", checks))),
     element("nav", { ariaLabel: "Where to go next" }, ...ways),
     element("p", { hidden: !exercise }, "The chapter explains each step, and has more: ", reading, "."));
 }

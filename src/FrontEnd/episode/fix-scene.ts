@@ -1,10 +1,11 @@
 // A screen on which the reader edits a round's code, beside the attack that beats it.
+import { element } from "../dom";
 import { replaceEdit } from "../saved-work/live/edits";
 import type { Screen } from "./contract";
 import { GameScene } from "./game-scene";
 import { cellOf, type Chapter } from "./scene";
 
-const PRESS_RUN = "<p>Press <strong>Run</strong> to test this code.</p>";
+const SHOW_HARM = "<p>The picture shows your last attack. To see the run that fails, press <b>Show me</b> above it.</p>";
 
 export class FixScene extends GameScene {
   /** Whether this screen has made the winning move, which the round's own screen mustn't show. */
@@ -12,6 +13,10 @@ export class FixScene extends GameScene {
 
   constructor(screen: Screen, chapter: Chapter, goOn: () => void) {
     super(screen, chapter, "Fix it, in C#", goOn, "Show the answer");
+    // The stylesheet shows the one that applies.
+    this.after.prepend(
+      element("p", { className: "untested" }, "Press Run to test this code."),
+      element("p", { className: "testing" }, "Testing your code…"));
   }
 
   override open(): void {
@@ -39,11 +44,10 @@ export class FixScene extends GameScene {
   }
 
   protected follow(): void {
-    const { notebook } = this.chapter;
-    const isStale = notebook.isStale(cellOf(this.chapter, this.screen.cell));
+    const isStale = this.chapter.notebook.isStale(cellOf(this.chapter, this.screen.cell));
     // The lesson describes code that works, so it goes when the verdict does.
     this.explain(this.panel.isFixed && !isStale);
-    this.advise(isStale && !notebook.cells.some(({ isBusy }) => isBusy) ? PRESS_RUN : undefined);
+    this.advise(this.panel.hasHarmToShow && !isStale ? SHOW_HARM : undefined);
   }
 
   get #isOriginal(): boolean {

@@ -48,7 +48,7 @@ export class Scene {
 
   /** Call it once `root` is on the page. */
   open(): void {
-    if (this.screen.kind === "work") this.after.before(prose("listing", this.screen.listing));
+    if (this.screen.kind === "work") this.after.before(prose("listings", this.screen.listings));
     else this.borrow(this.screen.cell, "shown");
     this.explain(true);
   }

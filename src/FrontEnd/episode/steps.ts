@@ -8,15 +8,17 @@ import type { Chapter } from "./scene";
 export const addressOf = (id: string): string => `?play=${encodeURIComponent(id)}${isPresenting ? "&present" : ""}`;
 
 export class Steps {
-  /** Each link, with the position of the screen that it stands for. A picture counts toward the next such screen. */
+  /** Each link, with the position of the screen that it stands for. The screens that lead up to it count too. */
   readonly #links: { link: HTMLAnchorElement; screen: Screen; index: number }[];
 
   constructor({ title, screens }: EpisodeData, private readonly chapter: Chapter, goTo: (index: number) => void) {
     const rounds = screens.filter(({ kind }) => kind === "round");
+    const hasLink = ({ kind }: Screen, index: number): boolean =>
+      kind === "work" ? screens[index + 1]?.kind !== "work" : kind !== "picture";
     this.#links = screens.flatMap((screen, index) => {
-      if (screen.kind === "picture") return [];
+      if (screen.kind === "picture" || !hasLink(screen, index)) return [];
       const label = { round: `${rounds.indexOf(screen) + 1}`, fix: "Fix it", work: "At work" }[screen.kind];
-      const first = screens.slice(0, index).findLastIndex(({ kind }) => kind !== "picture") + 1;
+      const first = screens.slice(0, index).findLastIndex(hasLink) + 1;
       const link = element("a", { href: addressOf(screens[first]!.id), title: screen.title }, label);
       link.addEventListener("click", (event) => {
         if (event.ctrlKey || event.metaKey || event.shiftKey) return;

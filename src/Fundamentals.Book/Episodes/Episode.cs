@@ -52,7 +52,7 @@ internal sealed record Episode(string Title, IReadOnlyList<Screen> Screens)
             ?? throw new FormatException($"cell '{id}' has no '{Key}.{kind}' in its metadata");
         var screen = new Screen(parsed, id, Read<ScreenWords>(words, $"cell '{id}'"));
         if (parsed == ScreenKind.Work)
-            return screen with { Listing = ListingIn(cell, screen.Words.Listing) };
+            return screen with { Listings = [.. screen.Words.Listings.Select(quote => ListingIn(cell, quote))] };
         if (cell.Outputs.IsEmpty)
             throw new FormatException($"cell '{id}' has no output to show");
         return parsed switch
@@ -94,10 +94,8 @@ internal sealed record Episode(string Title, IReadOnlyList<Screen> Screens)
         return new(design, start, code);
     }
 
-    private static string? ListingIn(Cell cell, string? quote)
+    private static string ListingIn(Cell cell, string quote)
     {
-        if (quote is null)
-            return null;
         var listings = cell.Kind == CellKind.Code ? [cell.Source] : MarkdownHtml.CodeBlocks(cell.Source);
         return listings.FirstOrDefault(code => code.Contains(quote, StringComparison.Ordinal))
             ?? throw new FormatException($"no listing in cell '{cell.Id}' contains '{quote}'");

@@ -50,7 +50,8 @@ internal sealed class EpisodeData(BookPlan plan, PlannedPage page, MarkdownHtml 
         Hint = Render(screen.Words.Hint),
         Takeaway = Render(screen.Words.Takeaway),
         Misses = screen.Words.Misses.Select(miss => miss with { Say = markdown.Render(miss.Say) }),
-        Listing = Render(screen.Listing is null ? null : $"````csharp\n{screen.Listing}\n````"),
+        Checks = Render(screen.Words.Checks),
+        Listings = string.Concat(screen.Listings.Select(code => markdown.Render($"````csharp\n{code}\n````"))),
     };
 
     private string? Render(string? text) => text is null ? null : markdown.Render(text);

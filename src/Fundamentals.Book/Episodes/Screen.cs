@@ -32,7 +32,7 @@ internal sealed record Screen(ScreenKind Kind, string Cell, ScreenWords Words)
     public ScreenFix? Fix { get; init; }
 
     /// <summary>Gets the C# to take to work.</summary>
-    public string? Listing { get; init; }
+    public IReadOnlyList<string> Listings { get; init; } = [];
 }
 
 /// <summary>The code of a fix.</summary>
@@ -57,8 +57,11 @@ internal sealed record ScreenWords(string Title, string Story, string Lesson, st
     /// <summary>Gets the screen's line in the finish's list of ideas.</summary>
     public string? Takeaway { get; init; }
 
-    /// <summary>Gets a piece of the cell's listing, which picks that listing for a screen about work.</summary>
-    public string? Listing { get; init; }
+    /// <summary>Gets what the finish tells the player to look for in a code review.</summary>
+    public string? Checks { get; init; }
+
+    /// <summary>Gets a piece of each of the cell's listings that a screen about work shows.</summary>
+    public IReadOnlyList<string> Listings { get; init; } = [];
 }
 
 /// <summary>Why some moves don't win.</summary>

@@ -19,6 +19,7 @@ internal sealed record RenderedPage(string Html, IReadOnlyDictionary<string, str
 internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun run)
 {
     private readonly NotebookDocument _document = PreviewNote.RemoveFrom(run.Document);
+    private readonly PageNavigation _navigation = new(plan);
 
     public async Task<RenderedPage> RenderAsync(CodeHighlighter highlighter, RenderCache cache)
     {
@@ -37,8 +38,7 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
         foreach (var (source, file) in chapterHelp.Sources)
             links.Sources[source] = file;
         // Nobody is to look for the cell that failed.
-        var navigation = new PageNavigation(plan);
-        var cells = new ChapterCells(foldsAnswers: run.Failure is null) { WayOn = navigation.RenderWayOn(page) };
+        var cells = new ChapterCells(foldsAnswers: run.Failure is null) { WayOn = _navigation.RenderWayOn(page) };
         foreach (var (index, cell) in _document.Cells.Index())
         {
             var host = HostData.Of(cell, problems);
@@ -56,8 +56,7 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
             IsDetour = ReadingOrder.IsDetour(page, plan),
         };
 
-        var episode = plan.Engine is null || run.Failure is not null ? null : Episode.Of(_document, problems);
-        var episodeData = episode is null ? null : new EpisodeData(plan, page, markdown).ToHtml(episode);
+        var episode = RenderEpisode(markdown, problems);
 
         // With :has() instead of this class, Chromium restyles the whole chapter after each move of a control.
         var opensWithGame = _document.Cells.Any(cell => cell.HasTag(CodeCell.OutputFirstTag));
@@ -67,15 +66,14 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
             <main id="main">
             <article{(opensWithGame ? " class=\"opens-with-game\"" : "")}>
             {Number()}{FailureNotice()}{cells.ToHtml()}</article>
-            {navigation.Render(page)}
+            {_navigation.Render(page)}
             </main>
             </div>
-            {work.ToHtml()}{episodeData}
+            {work.ToHtml()}{episode}
             {(plan.Engine is not null ? Notebook() + PageData.Of(plan, page, _document, cache).ToHtml() : "")}
             """;
         var lead = ChapterSummary.Of(_document).Lead;
-        var abilities = AbilitiesWith(outputs) | (episode is null ? PageAbilities.None : PageAbilities.Episode);
-        var framed = PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, abilities, lead);
+        var framed = PageFrame.Wrap(plan, page.File, page.NumberedTitle, body, AbilitiesWith(outputs, episode), lead);
         return new RenderedPage(framed, links.Sources, [.. markdown.Problems, .. problems]);
 
         string Sanitize(string html) => cache.GetOrAdd(["sanitize", html], () => SafeHtml.Of(html));
@@ -96,6 +94,11 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
         };
     }
 
+    private string? RenderEpisode(MarkdownHtml markdown, List<string> problems) =>
+        plan.Engine is not null && run.Failure is null && Episode.Of(_document, problems) is { } episode
+            ? new EpisodeData(plan, page, markdown).ToHtml(episode)
+            : null;
+
     private PredictionAnswer? AnswerOf(Cell cell, List<string> problems)
     {
         var answer = PredictionAnswer.Of(cell, out var problem);
@@ -106,10 +109,11 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
     }
 
     // A cell that runs on the page may draw where none did before.
-    private PageAbilities AbilitiesWith(OutputHtml outputs) =>
+    private PageAbilities AbilitiesWith(OutputHtml outputs, string? episode) =>
         (plan.Engine is not null ? PageAbilities.Live | PageAbilities.Charts : PageAbilities.None)
         | (outputs.ChartCount > 0 ? PageAbilities.Charts : PageAbilities.None)
         | (outputs.HasCompiledCharts ? PageAbilities.CompiledCharts : PageAbilities.None)
+        | (episode is not null ? PageAbilities.Episode : PageAbilities.None)
         | (page.Role == PageRole.Chapter ? PageAbilities.Present : PageAbilities.None);
 
     // What a reader may change, run and take home: the notebook without what it put out.

@@ -61,7 +61,11 @@ internal sealed class CourseList(
             ({ InCourse: not null }, { } stated) => $"{stated.Reading + (stated.Exercises ?? 0)} min",
             _ => IndexPage.Times(summary),
         };
-        return failed.Contains(page) ? $"{time} · <strong class=\"failed\">stopped at an error</strong>" : time;
+        var solutions = page.InCourse is null && plan.Counterpart(page) is { } solution
+            ? $" · <a href=\"{AddressOf(solution)}\" aria-label=\"Solutions: {Html.Escape(page.Title)}\">solutions</a>"
+            : string.Empty;
+        var failure = failed.Contains(page) ? " · <strong class=\"failed\">stopped at an error</strong>" : string.Empty;
+        return time + solutions + failure;
     }
 
     private static string ProgressData(PlannedPage page, ChapterSummary summary)

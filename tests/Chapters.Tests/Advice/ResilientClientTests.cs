@@ -20,8 +20,9 @@ public sealed class ResilientClientTests : IDisposable
     {
         var tested = Squeeze(File.ReadAllText(Book.PathOf("../tests/Chapters.Tests/Advice/ReviewsListing.cs")));
         var parts = ReaderSession.ListingOf(Notebook, "complete-client").Split("\n\n");
+        var excerpt = ReaderSession.ListingOf("08-failure-modes.ipynb", "helper-why").Split("// ...");
 
-        Assert.All(parts, part => Assert.Contains(Squeeze(part), tested));
+        Assert.All(parts.Concat(excerpt), part => Assert.Contains(Squeeze(part), tested));
 
         static string Squeeze(string code) => string.Concat(code.Where(character => !char.IsWhiteSpace(character)));
     }

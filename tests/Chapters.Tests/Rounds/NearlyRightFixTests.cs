@@ -10,10 +10,11 @@ public sealed class NearlyRightFixTests
 
     [Theory]
     [InlineData("04-consistency-models.ipynb reload-attack", "reload-attack", "{copy.Value}", "Oak St", "new address")]
-    [InlineData("04-consistency-models.ipynb reload-attack", "reload-attack", "\"Replica\"", "\"Primary\"", "spares")]
+    [InlineData("04-consistency-models.ipynb reload-attack", "reload-attack", "\"Replica\"", "\"Primary\"", "alone")]
     [InlineData("04-consistency-models.ipynb sticky-attack", "sticky-design", "primary.Send", "await primary.Call", "Replica B")]
     [InlineData("08-failure-modes.ipynb bulkheads-attack", "bulkheads-design", "maxCalls: 10", "maxCalls: 3", "healthy services")]
     [InlineData("10-partitioning.ipynb crash-attack", "crash-design", "4000", "10_000", "can handle 4,000")]
+    [InlineData("12-messages.ipynb deployment-attack", "deployment-attack", "INTO orders", "INTO outbox", "2 columns")]
     [InlineData("16-transactions.ipynb write-skew-run", "payments", "Snapshot", "ReadUncommitted", "-20 euros")]
     public async Task Edit_IsBreakable(string round, string cell, string find, string replacement, string harm)
     {

@@ -29,7 +29,7 @@ public sealed class EpisodeTests
             {
               "cell_type": "markdown", "id": "text", "source": "```csharp\nOne();\n```\n\n```csharp\nTwo();\n```",
               "metadata": {
-                "episode": { "work": { "title": "W", "story": "s", "lesson": "l", "next": "n", "listing": "Two" } }
+                "episode": { "work": { "title": "W", "story": "s", "lesson": "l", "next": "n", "listings": ["Two"] } }
               }
             }
           ]
@@ -44,7 +44,7 @@ public sealed class EpisodeTests
         Assert.Equal(["round-game", "fix-game", "work-text"], screens.Select(screen => screen.Id));
         Assert.Equal("Oslo", screens[0].Goal!["Crash"]);
         Assert.Equal(new ScreenFix("game", Start: 8, "var w = 2;"), screens[1].Fix);
-        Assert.Equal("Two();", screens[2].Listing);
+        Assert.Equal(["Two();"], screens[2].Listings);
     }
 
     [Theory]
@@ -55,7 +55,7 @@ public sealed class EpisodeTests
     [InlineData("\"title\": \"R\"", "\"titel\": \"R\"", "titel")]
     [InlineData("\"goal\"", "\"other\"", "no 'goal'")]
     [InlineData("\"find\": \"3\"", "\"find\": \"4\"", "doesn't contain '4'")]
-    [InlineData("\"listing\": \"Two\"", "\"listing\": \"Three\"", "'Three'")]
+    [InlineData("[\"Two\"]", "[\"Three\"]", "'Three'")]
     public void Of_WrongMetadata_IsNamed(string find, string replacement, string problem)
     {
         List<string> problems = [];

@@ -19,7 +19,7 @@ public sealed class LiveEpisodeTests(LiveEngine engine) : IAsyncLifetime
 
     public static TheoryData<string> Notebooks => EpisodeShapeTests.Notebooks;
 
-    private bool HasStartedEngine => _requests.Exists(address => address.EndsWith("live/worker.js"));
+    private bool HasStartedEngine => _requests.Exists(address => address.Contains("live/worker.js"));
 
     [Theory]
     [MemberData(nameof(Notebooks))]
