@@ -7,6 +7,8 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
 {
     private const string CleosRead = "session.Load(\"Replica B\", primary: \"Addresses\")";
 
+    private const string ReadPrimary = "copy = await app.Call<Copy>(\"Primary\", new Read()); return";
+
     private const string AddDatabases = """
         void AddDatabases(Simulation sim)
         {
@@ -235,7 +237,8 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
     [Theory]
     [InlineData("1.Seconds", "1.Seconds", "broken")]
     [InlineData("1.Seconds", "30.Seconds", "broken")]
-    [InlineData("return", "if (copy.Version < 42) copy = await app.Call<Copy>(\"Primary\", new Read()); return", "holds")]
+    [InlineData("return", "if (copy.Version < 42) " + ReadPrimary, "broken")]
+    [InlineData("return", "if (!copy.Value.StartsWith(\"Oak St\")) " + ReadPrimary, "holds")]
     public async Task LateCopy_HidesAnnsEdit_HoweverLongThePagePauses(string find, string replacement, string status)
     {
         await chapter.RunCellsAsync("reload-attack");

@@ -52,7 +52,7 @@ public sealed class TourTests(TourTests.Tour tour) : IClassFixture<TourTests.Tou
         var crashed = await survived.ClickAsync("Payments, after", "Crash and restart");
         Assert.Matches("(?s)^Ann pays twice.*empty memory.*wipes[^.]*“seen”", crashed.Text);
 
-        var durable = await AttackAsync(1, (Charge, ReaderSession.ListingOf(Notebook, "retries-why")));
+        var durable = await AttackAsync(1, (Charge, ReaderSession.ListingsOf(Notebook, "retries-why")[0]));
         Assert.Equal("holds", (await durable.ReplayAsync(crashed)).Status);
         Assert.Equal("unbroken", (await durable.ShowMeAsync()).Status);
     }

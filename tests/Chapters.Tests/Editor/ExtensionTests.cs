@@ -218,7 +218,7 @@ public sealed class ExtensionTests
     {
         var view = (await window.Page.Locator(".cell-list-container:visible").BoundingBoxAsync())!;
         await verdict.WaitForAsync(Attached);
-        await window.UntilAsync(async () => await result.BoundingBoxAsync() is { Y: > 110 and < 300 } top
+        await window.UntilAsync(async () => await result.BoundingBoxAsync() is { Y: < 300 } top && top.Y >= view.Y
             && await verdict.BoundingBoxAsync() is { } end && end.Y > top.Y && end.Y + end.Height < view.Y + view.Height);
     }
 

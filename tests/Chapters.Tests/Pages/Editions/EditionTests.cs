@@ -31,10 +31,13 @@ public sealed class EditionTests(TwoEditions books) : IClassFixture<TwoEditions>
     }
 
     [Fact]
-    public async Task Book_AfterAControlsFirstResult_IsSavedAndSaysSo()
+    public async Task Book_AfterAControlsFirstResultFromTheEngine_IsSavedAndSaysSo()
     {
         var tab = await OpenAsync();
         var note = tab.Page.Locator("#work .offline-note");
+        // A cell that never ends starts the engine, and has no result of its own.
+        await Part(tab, 2, ".run").ClickAsync();
+        await Expect(Part(tab, 2, ".state")).ToHaveTextAsync("Running");
         await Expect(note).ToContainTextAsync("isn't saved");
 
         await tab.Page.Locator("article").DispatchEventAsync("controlresult");
