@@ -56,7 +56,7 @@ internal static class CourseAttacks
                 new("payment", "100.Milliseconds", "Timeout.InfiniteTimeSpan"),
             ],
             AnswersNobody = [new("payment", "while (true)", $"await shop.{Forever}; while (true)")],
-            Fixes = [new("payment", Charge, ReaderSession.ListingOf(Tour, "retries-why"))],
+            Fixes = [new("payment", Charge, ReaderSession.ListingsOf(Tour, "retries-why")[0])],
         };
         const string AskFrankfurt = """
             try { stock = await tokyo.Call<string>("Frankfurt", "stock?", timeout: 100.Milliseconds);

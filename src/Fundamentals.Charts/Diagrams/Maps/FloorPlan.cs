@@ -37,8 +37,10 @@ internal sealed record FloorPlan(Box Area, List<ActorBox> Actors)
     /// <summary>Gives each name its place, with the columns and the rows both running from 0 to 1.</summary>
     public static Dictionary<string, MapPlace> SharesOf(IReadOnlyList<MapPlace> places)
     {
-        var (left, right) = (places.Min(place => place.Column), places.Max(place => place.Column));
-        var (top, bottom) = (places.Min(place => place.Row), places.Max(place => place.Row));
+        var left = places.Min(place => place.Column);
+        var right = places.Max(place => place.Column);
+        var top = places.Min(place => place.Row);
+        var bottom = places.Max(place => place.Row);
         return places.DistinctBy(place => place.Name)
             .Select(place => new MapPlace(place.Name, Share(place.Column, left, right), Share(place.Row, top, bottom)))
             .ToDictionary(place => place.Name, StringComparer.Ordinal);

@@ -64,7 +64,8 @@ internal sealed class Seating
     // The grid is stretched over the given places, so that the others stay put and the map keeps its size.
     private static Arrangement? Seat(Film film, List<string> movers)
     {
-        var (given, names) = (film.Scene.Options.Places, film.Scene.Lines);
+        var given = film.Scene.Options.Places;
+        var names = film.Scene.Lines;
         var shares = FloorPlan.SharesOf(given);
         int[] kept = [.. names.Select(name => movers.Contains(name) ? -1 : SeatAt(shares[name]))];
         var free = new Queue<int>(Enumerable.Range(0, Seats).Except(kept));
