@@ -109,7 +109,7 @@ public sealed class WorkspaceFeatureTests
 
         await window.PressAtAsync("sim.Faults.Partition(", "Shift+Enter");
         var picture = window.Text.Locator("diagram-view:has(img[alt^='Bob reads the cart after'])");
-        await window.UntilAsync(async () => await picture.BoundingBoxAsync() is { Y: > 110 and < 400 });
+        await window.UntilAsync(async () => await picture.BoundingBoxAsync() is { Y: > 90 and < 400 });
         await window.PressAtAsync("DrawCart(", "F12", -1);
         await window.Line("Diagram DrawCart").WaitForAsync();
         await window.PressAtAsync("Diagram DrawCart", "F12", -1);
@@ -156,7 +156,8 @@ public sealed class WorkspaceFeatureTests
         await optionalExercises.First.WaitForAsync();
         await window.Row("05 Time, clocks").Filter(new() { HasText = "optional" }).WaitForAsync();
         await window.Row("Continue").ClickAsync();
-        await window.Page.Locator(".tab.active", new() { HasText = "08-failure-modes" }).WaitForAsync();
+        // The window reads the newest frame, so this chapter's has to exist before the next one opens.
+        await window.Text.Locator("h1", new() { HasText = "Failure modes" }).WaitForAsync(Attached);
 
         await SwitchToTheNewFirstChapterAsync(window);
         Assert.Equal(

@@ -35,6 +35,8 @@ public sealed class LiveRoundTests(LiveEngine engine)
         var open = await engine.OpenBookAsync("03-pacelc");
         await open.UnfoldAsync();
         var design = open.Page.Locator(".cell[data-key='reactivate']");
+        // While the page redraws, it may be running this cell, and then the button says Stop.
+        var run = design.Locator(".run:not(.stop)");
         var game = open.Page.Locator(".cell[data-key='slow-clock']");
         var panel = game.Locator("> .outputs > control-panel");
         var feedback = panel.Locator(".feedback");
@@ -55,7 +57,7 @@ public sealed class LiveRoundTests(LiveEngine engine)
         await Expect(panel.Locator("diagram-view")).ToContainTextAsync("Support gets an error", Patiently);
 
         await design.Locator(".undo").ClickAsync();
-        await design.Locator(".run").ClickAsync();
+        await run.ClickAsync();
         await Expect(panel.Locator(".footer .verdict")).ToContainTextAsync("Not yet", Patiently);
         await panel.Locator(".feedback:empty").WaitForAsync(new() { State = WaitForSelectorState.Attached });
 
@@ -68,7 +70,7 @@ public sealed class LiveRoundTests(LiveEngine engine)
         async Task RunWithVersionAsync(string version)
         {
             await design.Locator(".cm-content").FillAsync(original.Edit("= clockMs", $"= {version}"));
-            await design.Locator(".run").ClickAsync();
+            await run.ClickAsync();
         }
     }
 }

@@ -249,7 +249,8 @@ p { margin: 0; padding: 2px 10px; overflow-wrap: anywhere; }
 ::slotted(img) { display: block; width: 100%; }
 .still, .other { inset: 0; width: 100%; }
 .film { font-family: Arial, Helvetica, "Liberation Sans", sans-serif; }
-slot:has(+ .still)::slotted(img) { opacity: 0; }
+/* A browser would keep animating an image that is only transparent. */
+slot:has(+ .still)::slotted(img) { clip-path: inset(50%); }
 .shrunk .frame { cursor: zoom-in; }
 .enlarged .frame { cursor: zoom-out; }
 .enlarged .area { width: var(--natural); }
