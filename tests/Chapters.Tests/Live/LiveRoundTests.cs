@@ -61,6 +61,7 @@ public sealed class LiveRoundTests(LiveEngine engine)
         await Expect(panel.Locator(".footer .verdict")).ToContainTextAsync("Not yet", Patiently);
         await panel.Locator(".feedback:empty").WaitForAsync(new() { State = WaitForSelectorState.Attached });
 
+        await design.Locator(".edit").ClickAsync();
         await RunWithVersionAsync("(await ReadCard(app, r: 2)).Version + 1");
         await panel.Locator(".feedback[data-tone=safe]").WaitForAsync();
         await open.Page.ReloadAsync();
