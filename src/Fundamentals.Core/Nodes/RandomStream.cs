@@ -1,5 +1,6 @@
 using System.IO.Hashing;
 using System.Numerics;
+using System.Runtime.CompilerServices;
 
 namespace Fundamentals.Simulator;
 
@@ -27,6 +28,15 @@ public sealed class RandomStream
         _s1 = SplitMix64.Next(ref mix);
         _s2 = SplitMix64.Next(ref mix);
         _s3 = SplitMix64.Next(ref mix);
+    }
+
+    /// <summary>Creates a stream from a signed seed, such as a loop's counter.</summary>
+    /// <param name="seed">The seed of the whole simulation.</param>
+    /// <param name="name">A name that distinguishes this stream from others with the same seed.</param>
+    [OverloadResolutionPriority(-1)]
+    public RandomStream(long seed, string name)
+        : this(unchecked((ulong)seed), name)
+    {
     }
 
     /// <summary>Creates a stream with an explicit state, for the published test vectors.</summary>

@@ -17,6 +17,10 @@ public interface IPartitioner
     /// <exception cref="InvalidOperationException">There are no nodes.</exception>
     string NodeFor(ReadOnlySpan<char> key);
 
+    /// <summary>Returns the node that owns a key. It fits LINQ, as in <c>keys.CountBy(ring.NodeFor)</c>.</summary>
+    /// <exception cref="InvalidOperationException">There are no nodes.</exception>
+    string NodeFor(string key) => NodeFor(key.AsSpan());
+
     /// <summary>Returns a partitioner with an added node.</summary>
     /// <param name="node">The new node's name.</param>
     /// <exception cref="ArgumentException">The name is blank or in use.</exception>
@@ -48,6 +52,9 @@ public abstract class Partitioner : IPartitioner
 
     /// <inheritdoc/>
     public abstract string NodeFor(ReadOnlySpan<char> key);
+
+    /// <inheritdoc/>
+    public string NodeFor(string key) => NodeFor(key.AsSpan());
 
     /// <inheritdoc cref="IPartitioner.Add"/>
     public abstract Partitioner Add(string node);

@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Fundamentals.Simulator;
 
 // What a short scenario needs: clients that end with a result, and what must never happen.
@@ -12,6 +14,16 @@ public sealed partial class Simulation
     public Simulation(ulong seed, Latency latency, TimeSpan timeout)
         : this(seed, new SimulationOptions { Link = new() { Latency = latency }, CallTimeout = timeout }) =>
         RecordState();
+
+    /// <summary>Creates an empty simulation for a run that you'll draw, with <see cref="RecordState"/> on.</summary>
+    /// <param name="seed">The seed for all randomness in the simulation, such as a loop's counter.</param>
+    /// <param name="latency">How long a message takes, one way, on links that have no options of their own.</param>
+    /// <param name="timeout">How long a client waits for a response, unless its call says otherwise.</param>
+    [OverloadResolutionPriority(-1)]
+    public Simulation(long seed, Latency latency, TimeSpan timeout)
+        : this(unchecked((ulong)seed), latency, timeout)
+    {
+    }
 
     /// <summary>
     /// Gets the clients' results as one sentence, such as "Ann gets the ticket, and Bob times out". It's empty if no

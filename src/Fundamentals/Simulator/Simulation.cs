@@ -1,3 +1,5 @@
+using System.Runtime.CompilerServices;
+
 namespace Fundamentals.Simulator;
 
 /// <summary>
@@ -33,6 +35,15 @@ public sealed partial class Simulation : TimeProvider
         Effects = new SimulatedFaults(this);
         Guard = new RunGuard(this);
         _controlLimit = ControlLimit.For(this);
+    }
+
+    /// <summary>Creates an empty simulation at time zero.</summary>
+    /// <param name="seed">The seed for all randomness in the simulation, such as a loop's counter.</param>
+    /// <param name="options">The options, or null for the defaults.</param>
+    [OverloadResolutionPriority(-1)]
+    public Simulation(long seed, SimulationOptions? options = null)
+        : this(unchecked((ulong)seed), options)
+    {
     }
 
     /// <summary>Gets the seed.</summary>

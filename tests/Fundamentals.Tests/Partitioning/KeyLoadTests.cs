@@ -21,6 +21,18 @@ public sealed class KeyLoadTests
     }
 
     [Fact]
+    public void Of_ARing_AgreesWithCountingByNodeFor()
+    {
+        var keys = Keys.Numbered("cart ", 300);
+        var ring = ConsistentHashRing.Of("a", "b", "c");
+
+        var expected = KeyLoad.Of(ring, keys).Nodes.ToDictionary(load => load.Node, load => load.Keys);
+
+        Assert.Equal(expected, keys.CountBy(ring.NodeFor).ToDictionary());
+        Assert.Equal(expected, keys.CountBy(((IPartitioner)ring).NodeFor).ToDictionary());
+    }
+
+    [Fact]
     public void Measures_KnownKeys_AreTheirDefinitions()
     {
         var load = KeyLoad.Of(ModuloPartitioner.Of(["a", "b"], new LengthHash()), ["", "22", "1", "4444"]);

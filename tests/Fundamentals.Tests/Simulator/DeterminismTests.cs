@@ -22,6 +22,19 @@ public sealed class DeterminismTests
         Assert.InRange(events, Sweep.Of(500_000), long.MaxValue);
     }
 
+    [Theory]
+    [InlineData(7, 7UL)]
+    [InlineData(-1, ulong.MaxValue)]
+    public void Seed_InAnIntVariable_IsTheSameAsItsUnsignedForm(int seed, ulong unsignedSeed)
+    {
+        string[] nodes = ["a", "b"];
+
+        Assert.Equal(unsignedSeed, new Simulation(seed).Seed);
+        Assert.Equal(unsignedSeed, new Simulation(seed, latency: 1.Milliseconds, timeout: 1.Seconds).Seed);
+        Assert.Equal(new RandomStream(unsignedSeed, "x").NextUInt64(), new RandomStream(seed, "x").NextUInt64());
+        Assert.Equal(Nemesis.Generate(unsignedSeed, nodes).Faults, Nemesis.Generate(seed, nodes).Faults);
+    }
+
     [Fact]
     public void Fingerprint_FirstSeeds_AreTheCommittedOnes() =>
         Assert.Equal(["db48383648150670", "124a295f0e515f1a", "ef436068174575dc"], ChattyWorld.Fingerprints(3));
