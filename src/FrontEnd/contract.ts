@@ -278,6 +278,8 @@ export interface HoverHelp {
   from: number;
   to: number;
   symbol: SymbolHelp;
+  /** A sentence that names the symbol's library, or says that the notebook defines it. */
+  origin?: string | null;
 }
 
 export interface SignatureHelp {

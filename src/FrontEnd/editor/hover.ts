@@ -3,6 +3,7 @@ import { forEachDiagnostic } from "@codemirror/lint";
 import type { Extension } from "@codemirror/state";
 import { activateHover, closeHoverTooltips, EditorView, hoverTooltip, keymap, type Tooltip } from "@codemirror/view";
 import type { HoverHelp } from "../contract";
+import { element } from "../dom";
 import type { Language } from "./language";
 import { renderSymbol, speakSymbol } from "./symbol-help";
 
@@ -36,7 +37,13 @@ export function hoverDocs(language: Language): Extension {
 }
 
 function tooltipOf(help: HoverHelp | null): Tooltip | null {
-  return help && { pos: help.from, end: help.to, above: true, create: () => ({ dom: renderSymbol(help.symbol) }) };
+  return help && { pos: help.from, end: help.to, above: true, create: () => ({ dom: renderHover(help) }) };
+}
+
+function renderHover({ symbol, origin }: HoverHelp): HTMLElement {
+  const tooltip = renderSymbol(symbol);
+  if (origin) tooltip.append(element("p", {}, element("em", {}, origin)));
+  return tooltip;
 }
 
 function announce(view: EditorView, position: number, help: HoverHelp | null): void {

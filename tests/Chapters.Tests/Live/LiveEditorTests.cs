@@ -48,7 +48,8 @@ public sealed class LiveEditorTests(LiveEngine engine)
         await page.Keyboard.PressAsync("Escape");
         await page.Keyboard.PressAsync("Control+i");
         await Expect(page.Locator(".cm-tooltip-hover .signature")).ToHaveTextAsync("class Simulation");
-        await Expect(page.Locator(".cm-tooltip-hover .symbol-help p")).Not.ToBeEmptyAsync();
+        await Expect(page.Locator(".cm-tooltip-hover .symbol-help p"))
+            .ToContainTextAsync(["simulation", "From the library Fundamentals."]);
         Assert.Empty(open.Problems);
     }
 

@@ -193,6 +193,13 @@ public sealed class CellEditorTests
         Assert.Equal("What a Customer bought.", Ask(_editor.Hover, [Shop], "Or§der.Empty")!.Symbol.Summary);
 
     [Theory]
+    [InlineData("Or§der.Empty", "Defined in this notebook.")]
+    [InlineData("Console.Cle§ar()", "From the library System.Console.")]
+    [InlineData("int Twice(int count) => 2 * co§unt;", null)]
+    public void Hover_OverAName_SaysWhereItIsFrom(string code, string? origin) =>
+        Assert.Equal(origin, Ask(_editor.Hover, [Shop], code)!.Origin);
+
+    [Theory]
     [InlineData("Ship(§", "int Ship(Order [parcel], int days = 2)")]
     [InlineData("Ship(order, §)", "int Ship(Order parcel, int [days] = 2)")]
     [InlineData("Ship(days: §)", "int Ship(Order parcel, int [days] = 2)")]

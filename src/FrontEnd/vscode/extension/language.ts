@@ -29,6 +29,7 @@ export function addLanguageFeatures(sessions: Sessions): vscode.Disposable {
         // appendText would make every space a non-breaking one, so that the summary couldn't wrap.
         const summary = (help.symbol.summary ?? "").replace(/[!-/:-@[-`{-~]/g, "\\$&");
         const text = new vscode.MarkdownString().appendCodeblock(help.symbol.signature, "csharp").appendMarkdown(summary);
+        if (help.origin) text.appendMarkdown(`\n\n*${help.origin}*`);
         return new vscode.Hover(text, rangeIn(document, help));
       },
     }),

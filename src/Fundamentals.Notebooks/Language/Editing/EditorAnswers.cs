@@ -42,8 +42,11 @@ internal sealed record SymbolHelp(
 /// <summary>A parameter, where it is in the signature, and its doc comment.</summary>
 internal sealed record ParameterHelp(string Name, int From, int To, string? Summary = null);
 
-/// <summary>The symbol that the word from <paramref name="From"/> to <paramref name="To"/> refers to.</summary>
-internal sealed record HoverHelp(int From, int To, SymbolHelp Symbol);
+/// <summary>
+/// The symbol that the word from <paramref name="From"/> to <paramref name="To"/> refers to, and a sentence about
+/// where it's from.
+/// </summary>
+internal sealed record HoverHelp(int From, int To, SymbolHelp Symbol, string? Origin);
 
 /// <summary>The overloads of the call whose arguments start at <paramref name="From"/>, best match first.</summary>
 internal sealed record SignatureHelp(int From, IReadOnlyList<SymbolHelp> Overloads);

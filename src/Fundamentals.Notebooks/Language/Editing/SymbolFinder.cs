@@ -14,7 +14,7 @@ internal static class SymbolFinder
         if (NameAt(caret) is not var (word, symbol))
             return null;
         var from = caret.ToCell(word.SpanStart);
-        return new HoverHelp(from, from + word.Span.Length, SymbolText.Describe(symbol));
+        return new HoverHelp(from, from + word.Span.Length, SymbolText.Describe(symbol), SymbolText.OriginOf(symbol));
     }
 
     /// <summary>Finds the name at the caret and what it refers to.</summary>

@@ -32,6 +32,15 @@ internal static partial class SymbolText
         return new SymbolHelp(signature, ids, SummaryOf(symbol), marked);
     }
 
+    /// <summary>Says whether a name will also work in another notebook. A local name needs no such sentence.</summary>
+    public static string? OriginOf(ISymbol symbol) => symbol switch
+    {
+        not (INamedTypeSymbol or IMethodSymbol or IPropertySymbol or IFieldSymbol) => null,
+        { Locations: [{ IsInMetadata: true }, ..] } => $"From the library {symbol.ContainingAssembly.Name}.",
+        { DeclaringSyntaxReferences: [_, ..] } => "Defined in this notebook.",
+        _ => null,
+    };
+
     // A record documents its properties as parameters.
     private static string? SummaryOf(ISymbol symbol) => CommentOf(symbol)
         ?? LibraryText(symbol, "<summary>", "</summary>")
