@@ -190,7 +190,7 @@ public sealed class PictureTests
         Assert.Equal(HouseStyle.Template().ToJsonString(), layout["template"]!.ToJsonString());
         Assert.Equal("Mine", layout["title"]!["text"].Text());
         Assert.Equal(HouseStyle.Height, layout["height"]!.GetValue<double>());
-        Assert.Equal("Chart \"Mine\" with 1 trace: bar of 3 points.", picture.AltText);
+        Assert.Equal("Chart \"Mine\" with 1 trace: bar of 3 points (3 at a, 1 at b, 2 at c).", picture.AltText);
         Assert.InRange(picture.Json.Length, 500, 2500);
     }
 

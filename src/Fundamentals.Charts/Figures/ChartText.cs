@@ -1,3 +1,5 @@
+using System.Collections;
+using System.Globalization;
 using Plotly.NET;
 
 namespace Fundamentals.Charts;
@@ -5,6 +7,9 @@ namespace Fundamentals.Charts;
 /// <summary>What can be said in words of a chart about whose meaning nothing is known.</summary>
 internal static class ChartText
 {
+    // A listener can't follow a longer list.
+    private const int MaxListedPoints = 12;
+
     public static string Of(GenericChart chart)
     {
         var traces = GenericChart.getTraces(chart).Select(Describe).ToList();
@@ -17,10 +22,24 @@ internal static class ChartText
     {
         var name = ValueOf(trace, "name") is string text ? $"{trace.type} \"{text}\"" : trace.type;
         var points = ValueOf(trace, "y") ?? ValueOf(trace, "x") ?? ValueOf(trace, "values");
-        return points is System.Collections.IEnumerable values and not string
-            ? $"{name} of {values.Cast<object>().Count()} points"
+        return points is IEnumerable values and not string
+            ? $"{name} of {values.Cast<object>().Count()} points{ListPoints(trace)}"
             : name;
     }
+
+    private static string ListPoints(Trace trace)
+    {
+        if (ValueOf(trace, "x") is not IEnumerable xs || ValueOf(trace, "y") is not IEnumerable ys)
+            return "";
+        var points = xs.Cast<object>().Zip(ys.Cast<object>(), (x, y) => $"{Format(y)} at {Format(x)}")
+            .Take(MaxListedPoints + 1)
+            .ToList();
+        return points.Count is 0 or > MaxListedPoints ? "" : $" ({string.Join(", ", points)})";
+    }
+
+    private static string Format(object? value) => value is double or float or decimal
+        ? string.Create(CultureInfo.InvariantCulture, $"{value:0.###}")
+        : string.Create(CultureInfo.InvariantCulture, $"{value}");
 
     private static object? ValueOf(Trace trace, string attribute) => trace.TryGetPropertyValue(attribute)?.Value;
 }
