@@ -1,18 +1,28 @@
-var rtt = RoundTrips.IbmCloud2024;
-string[] cities = ["Frankfurt", "Washington DC", "Tokyo"]; // The map also has London and Sydney.
+// ---- The shop ----
 
+/// <summary>Round trips that were measured between real data centers.</summary>
+var rtt = RoundTrips.IbmCloud2024;
+
+/// <summary>The cities that have a replica. The map also has London and Sydney.</summary>
+string[] cities = ["Frankfurt", "Washington DC", "Tokyo"];
+
+/// <summary>Asks a replica for its copy.</summary>
 record Read;
+
+/// <summary>The card's status, with a version. Sending one to a replica is a write.</summary>
 record Copy(string Value, int Version)
 {
     public override string ToString() => $"{Value} v{Version}";
 }
 
+/// <summary>Runs the same replica in each of the cities.</summary>
 void AddReplicas(Simulation sim, Action<Service> replica)
 {
     foreach (var city in cities)
         sim.AddDurableService(city, replica);
 }
 
+/// <summary>Gives the links between cities their measured latency, which jitter varies.</summary>
 void PlaceOnMap(Simulation sim, double jitter = 0, string[]? places = null)
 {
     places ??= cities;
@@ -23,6 +33,7 @@ void PlaceOnMap(Simulation sim, double jitter = 0, string[]? places = null)
     }
 }
 
+/// <summary>Creates a simulation with a replica in each city, at the real distances.</summary>
 Simulation BuildShop(Action<Service> replica)
 {
     var sim = new Simulation(seed: 1, latency: 1.Milliseconds, timeout: 1.Seconds);
@@ -31,7 +42,7 @@ Simulation BuildShop(Action<Service> replica)
     return sim;
 }
 
-// A caller is as far from each replica as its own city is.
+/// <summary>Adds a user who is as far from each replica as the home city is.</summary>
 Client AddCaller(Simulation sim, string name, string home, Func<Client, Task<string>> script)
 {
     var user = sim.AddUser(name, at: home, script);
@@ -43,10 +54,16 @@ Client AddCaller(Simulation sim, string name, string home, Func<Client, Task<str
     return user;
 }
 
+/// <summary>Ann's result once her freeze has completed.</summary>
 const string IsTold = "is told “Frozen”";
+
+/// <summary>A checkout's result if it finds the card active.</summary>
 const string Approves = "approves the order";
+
+/// <summary>A checkout's result if it finds the card frozen.</summary>
 const string Refuses = "refuses the order";
 
+/// <summary>Returns what a checkout does with the status that it has read.</summary>
 string Decide(string status) => status switch
 {
     "active" => Approves,
@@ -54,7 +71,7 @@ string Decide(string status) => status switch
     _ => $"sees “{status}”",
 };
 
-// Ann freezes the card in Frankfurt. Once her call is over, the thief waits and then pays.
+/// <summary>Ann freezes the card. Once her call is over, the thief waits and then pays.</summary>
 void AddFreezeThenPay(
     Simulation sim, Func<Client, Task> freeze, Func<Client, Task<Copy>> check,
     string city = "Tokyo", int afterMs = 10)
@@ -62,8 +79,14 @@ void AddFreezeThenPay(
     var freezeIsOver = new TaskCompletionSource();
     AddCaller(sim, "Ann", "Frankfurt", async app =>
     {
-        try { await freeze(app); }
-        finally { freezeIsOver.SetResult(); }
+        try
+        {
+            await freeze(app);
+        }
+        finally
+        {
+            freezeIsOver.SetResult();
+        }
         return IsTold;
     });
     AddCaller(sim, "Checkout", city, async app =>
@@ -75,13 +98,19 @@ void AddFreezeThenPay(
     });
 }
 
+// ---- Rules that the rounds share ----
+
+/// <summary>Returns how the user with this name has ended.</summary>
 string? ResultOf(Simulation sim, string name) => sim.Clients.First(app => app.Name == name).Result;
 
+/// <summary>Returns whether the thief's order is approved although Ann is told “Frozen”.</summary>
 bool IsRobbed(Simulation sim) =>
     ResultOf(sim, "Ann") == IsTold && ResultOf(sim, "Checkout") == Approves;
 
-// A request may fail unless all the faults strike one replica. An isolated city takes its
-// customers with it.
+/// <summary>
+/// Returns whether the run's faults excuse an error, because they strike several replicas, or
+/// isolate a city along with its customers.
+/// </summary>
 bool MayFail(Simulation sim)
 {
     var faults = sim.Faults.Schedule.Faults.Select(scheduled => scheduled.Fault).ToList();
@@ -89,7 +118,7 @@ bool MayFail(Simulation sim)
     return struck.Count() > 1 || faults.Exists(fault => fault.Kind is FaultKind.Isolate);
 }
 
-// In every round, a design must keep serving without any one replica.
+/// <summary>Adds the rule that a design keeps serving without any one replica.</summary>
 void RequireService(Simulation sim)
 {
     foreach (var app in sim.Clients)
@@ -102,7 +131,7 @@ void RequireService(Simulation sim)
         () => sim.Clients.All(app => app.IsFinished) || MayFail(sim));
 }
 
-// Refusing every card would stop the thief too, so Ann also shops on a day without a freeze.
+/// <summary>Lets Ann shop with an active card, so that refusing every card is no fix.</summary>
 void AddAnnsOwnPurchase(Simulation sim, Func<Client, Task<Copy>> check)
 {
     var checkout = AddCaller(sim, "Checkout", "Frankfurt",
@@ -110,31 +139,38 @@ void AddAnnsOwnPurchase(Simulation sim, Func<Client, Task<Copy>> check)
     sim.Eventually("an active card is approved", () => checkout.Result == Approves || MayFail(sim));
 }
 
+// ---- Drawing ----
+
+/// <summary>Finds the time from a user's first request to its result.</summary>
 LifelinePeriod WaitOf(Client app)
 {
-    var own = app.Simulation.Trace.Events.Where(e => e.Node == app.Name);
-    var start = own.FirstOrDefault(e => e.Kind is TraceKind.Send).At;
-    var end = own.FirstOrDefault(e => e.Detail is Client.Done, own.LastOrDefault()).At;
+    var own = app.Simulation.Trace.Events.Where(each => each.Node == app.Name);
+    var start = own.FirstOrDefault(each => each.Kind is TraceKind.Send).At;
+    var end = own.FirstOrDefault(each => each.Detail is Client.Done, own.LastOrDefault()).At;
     return new(app.Name, start, end, $"waits {(end - start).TotalMilliseconds:F0} ms");
 }
 
-// Lists the requests whose response came before the caller had moved on.
+/// <summary>Lists the requests whose response came before the caller had moved on.</summary>
 HashSet<long> FindAwaited(Trace trace)
 {
     bool IsAwaited(TraceEvent response)
     {
-        var askedAt = trace.Events.First(e => e.Message?.Request == response.Message!.Request).At;
-        var nextStep = trace.Events.FirstOrDefault(e => e.Node == response.Node && e.At > askedAt
-            && (e.Kind is TraceKind.Send || e.Detail is Client.Done));
+        var id = response.Message!.Request;
+        var request = trace.Events.First(each => each.Message?.Request == id);
+        var nextStep = trace.Events
+            .Where(each => each.Node == response.Node && each.At > request.At)
+            .FirstOrDefault(each => each.Kind is TraceKind.Send || each.Detail is Client.Done);
         return response.At <= nextStep.At;
     }
-    var responses = trace.Only(TraceKind.Deliver).Events.Where(e => !cities.Contains(e.Node));
-    return [.. responses.Where(IsAwaited).Select(e => e.Message!.Request)];
+
+    var responses = trace.Only(TraceKind.Deliver).Events.Where(each => !cities.Contains(each.Node));
+    return [.. responses.Where(IsAwaited).Select(response => response.Message!.Request)];
 }
 
+/// <summary>Gives an active card one color in the pictures, and a frozen card another.</summary>
 int ColorOf(string copy) => copy.StartsWith("active") ? 0 : 1;
 
-// The cities stand from west to east, with Ann and the checkout beside their own.
+/// <summary>Lays out the cities from west to east, with each caller beside its own.</summary>
 MapPlace[] PlaceCallers(string checkoutCity)
 {
     string[] rows = ["Washington DC", "Frankfurt", "Tokyo"];
@@ -146,7 +182,7 @@ MapPlace[] PlaceCallers(string checkoutCity)
     ];
 }
 
-// Draws a run to scale, with the writes and the responses that the callers waited for.
+/// <summary>Draws a run to scale, with the writes and the responses that were awaited.</summary>
 Diagram Draw(
     Simulation sim, string title, Story[] stories, TimeSpan until,
     Func<Message, bool>? hide = null, string[]? order = null, string? checkoutCity = null)
@@ -160,8 +196,8 @@ Diagram Draw(
         && !sim.Trace.States.Any(change => change.Cause == delivery.Id);
 
     var trace = sim.Trace.Since(waits.Min(wait => wait.From))
-        .Where(e => e.Kind is not TraceKind.Timeout && e.Detail is not Client.Done)
-        .Where(e => e.Message is null || IsShown(e.Message));
+        .Where(each => each.Kind is not TraceKind.Timeout && each.Detail is not Client.Done)
+        .Where(each => each.Message is null || IsShown(each.Message));
     return Lifelines.Of(trace, title, new()
     {
         Stories = stories,
@@ -176,4 +212,144 @@ Diagram Draw(
         Routine = message => message.Body is Read,
         Ignored = delivery => IsIgnored(delivery) ? "not newer" : null,
     });
+}
+
+/// <summary>How a verdict draws the run that breaks a fix.</summary>
+var verdictOptions = new AttackOptions { Picture = new() { ColorOf = ColorOf } };
+
+// ---- Round 1 ----
+
+/// <summary>Returns how many milliseconds Ann's freeze needs to reach a city.</summary>
+double LagMs(string city) => Math.Ceiling(rtt.Between("Frankfurt", city).TotalMilliseconds / 2);
+
+/// <summary>Says why a thief in this city has won round 1.</summary>
+string ExplainRace(string city) =>
+    $"The freeze needs {LagMs(city)} ms to reach {city}, and you were faster.";
+
+/// <summary>Draws round 1, with the checkout in the given city.</summary>
+Diagram DrawRace(Simulation sim, string city)
+{
+    var title = IsRobbed(sim) ? "Your order is approved" : "Your order is refused";
+    Story[] stories =
+    [
+        new Story(title).Harm($"{city} → Checkout: active", $"{city} hasn't heard yet."),
+        new Story(title)
+            .Then("Tokyo holds frozen", $"The freeze reaches Tokyo after {LagMs("Tokyo")} ms.")
+            .Then($"{city} → Checkout: frozen", $"{city} already knows."),
+        new Story(title).Then($"{city} → Checkout: frozen", $"{city} already knows."),
+    ];
+    return Draw(sim, title, stories, until: 170.Milliseconds, checkoutCity: city);
+}
+
+// ---- Round 2 ----
+
+/// <summary>The layout of round 2's picture.</summary>
+var cardPicture = new LifelineOptions
+{
+    OpensOnMap = true,
+    Places = PlaceCallers(checkoutCity: "Tokyo"),
+    Order = ["Ann", .. cities],
+    ColorOf = ColorOf,
+    Hide = message => message.Body is Read,
+};
+
+/// <summary>The captions of each attack in round 2, and what it teaches.</summary>
+(Story, string)[] cardLessons =
+[
+    (new Story("Ann gets an error", title: "Ann gets an error, and your order is approved")
+        .Then("Ann times out*", "She needs one more response.")
+        .Harm("Checkout approves*", "It heard only “active”."),
+        "Ann can't tell whether her card is frozen, and the checkout missed the freeze."),
+    (new Story("Ann gets an error").Then("Ann times out*", "She needs one more response."),
+        "Ann can't tell whether her card is frozen."),
+    (new Story("The checkout gets an error")
+        .Then("Checkout times out*", "It needs one more response."),
+        "Now it's the read that can't do without any replica."),
+    (new Story("*order is approved")
+        .Then("Ann is told*", "Ann's write has completed.")
+        .Harm("Checkout approves*", "It heard only “active”."),
+        "Ann and the checkout listened to different replicas."),
+    (new Story("*Checkout refuses the order")
+        .Then("* crashes*")
+        .Then("Tokyo → Ann: OK")
+        .Then("Ann is told*", "Ann has all the responses that she needs."),
+        "That crash came too late. Try the circle on one of the freeze's arrows."),
+];
+
+// ---- Round 3 ----
+
+/// <summary>The title of a win in round 3.</summary>
+const string GoesBackward = "The card is frozen, and then it's active again";
+
+/// <summary>What a win in round 3 teaches.</summary>
+const string TriesLesson = "The second try missed a write that the first had already seen.";
+
+/// <summary>Says how the two tries ended, for a picture's title and the game's outcome.</summary>
+(string Title, string Label, OutcomeKind Kind) JudgeTries(Simulation sim) =>
+    (ResultOf(sim, "First try"), ResultOf(sim, "Second try")) switch
+    {
+        (Refuses, Approves) => (GoesBackward, "reverts", OutcomeKind.Harm),
+        (Refuses, Refuses) => ("Both tries are refused", "frozen", OutcomeKind.Safe),
+        (Approves, _) => (sim.Outcome, "misses it", OutcomeKind.Harm),
+        ("times out", "times out") =>
+            ("Neither try gets an answer, so neither is misled", "no answer", OutcomeKind.Refused),
+        _ => (sim.Outcome, "no answer", OutcomeKind.Refused),
+    };
+
+/// <summary>Draws round 3, with the responses that each try waited for.</summary>
+Diagram DrawTries(Simulation sim)
+{
+    Story[] stories =
+    [
+        new Story(GoesBackward)
+            .Then("Frankfurt → First try: frozen v2")
+            .Then("First try refuses*", "Frankfurt already has the freeze.")
+            .Harm("Washington DC → Second try: active v1", "This quorum leaves Frankfurt out."),
+        new Story("Both tries are refused")
+            .Then("First try → Frankfurt: frozen v2")
+            .Then("First try refuses*", "It has written the freeze back first.")
+            .Then("* → Second try: frozen v2"),
+        new Story("Both tries are refused")
+            .Then("First try refuses*", "Frankfurt already has the freeze.")
+            .Then("* → Second try: frozen v2"),
+    ];
+    return Draw(sim, JudgeTries(sim).Title, stories, until: 350.Milliseconds,
+        hide: message => message.Body is not Copy || message is { From: "Second try" },
+        order: ["Ann", "First try", .. cities, "Second try"]);
+}
+
+// ---- Round 4 ----
+
+/// <summary>The title of a win in round 4.</summary>
+const string FreezeIsLost = "Ann is told “Frozen”, but your order is approved";
+
+/// <summary>The title of a run in which the freeze survives.</summary>
+const string FreezeHolds = "Your order is refused";
+
+/// <summary>What a win in round 4 teaches.</summary>
+const string ClockLesson = "Ann got her “OK”s, but the freeze is lost.";
+
+/// <summary>Says how the freeze ended, for a picture's title and the game's outcome.</summary>
+(string Title, string Label, OutcomeKind Kind) JudgeFreeze(Simulation sim) =>
+    (ResultOf(sim, "Ann"), ResultOf(sim, "Checkout")) switch
+    {
+        (IsTold, Approves) => (FreezeIsLost, "robbed", OutcomeKind.Harm),
+        (IsTold, Refuses) => (FreezeHolds, "frozen", OutcomeKind.Safe),
+        _ => (sim.Outcome, "no answer", OutcomeKind.Refused),
+    };
+
+/// <summary>Draws round 4, without the checkout's read repair.</summary>
+Diagram DrawFreeze(Simulation sim)
+{
+    bool IsRepair(Message message) =>
+        message is { From: "Checkout", Body: Copy } or { To: "Checkout", Body: "OK" };
+    Story[] stories =
+    [
+        new Story(FreezeIsLost)
+            .Then("Ann → Washington DC: frozen v*", "Her version doesn't beat the replica's.")
+            .Then("Washington DC → Ann: OK")
+            .Harm("Washington DC → Checkout: active v*", "No replica has kept the freeze."),
+        new Story(FreezeHolds).Then("Washington DC holds frozen v*", "Her version is higher."),
+    ];
+    return Draw(sim, JudgeFreeze(sim).Title, stories, until: 1750.Milliseconds, hide: IsRepair);
 }

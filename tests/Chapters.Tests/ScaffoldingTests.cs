@@ -4,6 +4,9 @@ using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Workspaces;
 using Fundamentals.Notebooks.Documents;
+using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.CSharp;
+using Microsoft.CodeAnalysis.CSharp.Syntax;
 
 namespace Chapters.Tests;
 
@@ -36,6 +39,24 @@ public sealed class ScaffoldingTests
         var stored = NotebookDocument.Parse(File.ReadAllText(Book.PathOf(chapter)), chapter);
 
         Assert.InRange(stored.Cells.First(cell => cell.Kind == CellKind.Code).Source.Split('\n').Length, 1, 3);
+    }
+
+    // A learner meets these names in the visible cells, and hovers over them.
+    [Fact]
+    public void Scripts_DocumentEachOfTheirNames()
+    {
+        var options = new CSharpParseOptions(LanguageVersion.Preview, kind: SourceCodeKind.Script);
+        var declarations = (
+            from path in Directory.GetFiles(Book.PathOf(Scaffolding.FolderName))
+            from member in SyntaxFactory.ParseCompilationUnit(File.ReadAllText(path), options: options).Members
+            where member is not GlobalStatementSyntax
+            select (File: Path.GetFileName(path), Member: member)).ToList();
+
+        Assert.NotEmpty(declarations);
+        Assert.Empty(
+            from each in declarations
+            where !each.Member.GetLeadingTrivia().ToFullString().Contains("/// <summary>", StringComparison.Ordinal)
+            select $"{each.File}: {each.Member.ToString().Split('\n')[0]}");
     }
 
     // A chapter that the reader keeps must not meet the scripts of a later release.

@@ -43,7 +43,7 @@ public static partial class Scaffolding
     }
 
     [GeneratedRegex(
-        $"""^#!import "(?<file>{FolderName}/\d\d-[a-z-]+\.csx)"\z""",
+        $"""^#!import "(?<file>{FolderName}/[a-z0-9-]+\.csx)"\z""",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex Import();
 }

@@ -78,7 +78,7 @@ public sealed class CapChapterTests(CapChapterTests.Chapter chapter) : IClassFix
                 }
                 sim.RunFor(2.5.Seconds);
                 var held = cities.Select(city => sim.Trace.States.Last(change => change.Node == city).State.Value!);
-                var isLost = int.Parse(ValueOf(held.First())) < completed;
+                var isLost = int.Parse(held.First().Split(' ')[0]) < completed;
                 return (mustBeFresh && isStale) || held.Distinct().Count() > 1 || isLost;
             });
         """;

@@ -16,7 +16,7 @@ public sealed class TourTests(TourTests.Tour tour) : IClassFixture<TourTests.Tou
 
     private static readonly string[][] Sections =
     [
-        ["payment-rules", "payment"], ["pool-shop", "pool"], ["tokyo", "tokyo-attack"], ["quorums"],
+        ["payment"], ["pool-shop", "pool"], ["tokyo", "tokyo-attack"], ["quorums"],
         ["can-show", "forum-run"], ["modulo", "ring"], ["search", "search-attack"],
     ];
 
