@@ -237,6 +237,8 @@ DurationBar TimeDownloads(Simulation sim, string purpose)
 
     var shortestVisibleWait = 5.Milliseconds;
     var calls = ListCalls(sim).Where(call => ((BatchRequest)call.Request).Purpose == purpose);
+    if (!calls.Any())
+        throw new InvalidOperationException($"{purpose} downloads nothing, so it has no bar.");
     var runStart = sim.GetUtcNow() - sim.Now;
     var start = calls.First().SentAt;
     var bar = new DurationBar(purpose, "GET", start) { From = start };

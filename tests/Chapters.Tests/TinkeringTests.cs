@@ -74,9 +74,9 @@ public sealed partial class TinkeringTests
         return null;
     }
 
+    // Dividing by zero and averaging no samples aren't here, because their errors point at the edit.
     [GeneratedRegex(
-        "NullReference|IndexOutOfRange|Index was out of range|KeyNotFound|DivideByZero|Overflow|InvalidCast"
-        + "|Sequence contains|Interrupt|Canceled",
+        "NullReference|IndexOutOfRange|Index was out of range|KeyNotFound|Overflow|InvalidCast|Interrupt|Canceled",
         RegexOptions.NonBacktracking)]
     private static partial Regex ObscureError();
 }

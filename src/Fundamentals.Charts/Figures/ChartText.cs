@@ -29,6 +29,8 @@ internal static class ChartText
 
     private static string ListPoints(Trace trace)
     {
+        if (trace.type is not ("scatter" or "bar"))
+            return "";
         if (ValueOf(trace, "x") is not IEnumerable xs || ValueOf(trace, "y") is not IEnumerable ys)
             return "";
         var points = xs.Cast<object>().Zip(ys.Cast<object>(), (x, y) => $"{Format(y)} at {Format(x)}")
