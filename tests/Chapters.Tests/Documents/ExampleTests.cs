@@ -151,6 +151,16 @@ public sealed class ExampleTests
         await AssertIsShownAsync("map.svg", drawn);
     }
 
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public async Task DiagramGuide_PlotlyListing_DrawsAChartWithItsTitle()
+    {
+        using var session = await StartAsync();
+        var listing = new Listings("docs/diagrams.md").Code.Single(code => code.Contains("withTitle"));
+
+        Assert.StartsWith("Chart \"Latency under load\"", await ResultOfAsync(session, listing, "text/plain"));
+    }
+
     [Theory]
     [InlineData("docs/services.md")]
     [InlineData("docs/http.md")]
