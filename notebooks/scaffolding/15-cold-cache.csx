@@ -1,34 +1,62 @@
 using System.Net;
 
-// Defines the product page.
-// Returns null instead of throwing, because thousands of exceptions are slow in a browser.
+/// <summary>Queries a book's price, and returns null if the response comes too late.</summary>
+/// <remarks>It doesn't throw, because thousands of exceptions are slow in a browser.</remarks>
 static async Task<Price?> TryQueryAsync(Client app, int book, TimeSpan timeout)
 {
     var query = app.Call("Database", book, Timeout.InfiniteTimeSpan);
-    return await Task.WhenAny(query, app.Delay(timeout)) == query ? new Price(20) : null;
+    var first = await Task.WhenAny(query, app.Delay(timeout));
+    return first == query ? new Price(20) : null;
 }
 
-// What happened in one second.
+/// <summary>What happened to the requests that arrived in one second.</summary>
 class Counts
 {
-    public int Requests, Misses, Served, Refused, TimedOut, Queued;
+    public int Requests;
+    public int Misses;
+    public int Served;
+    public int Refused;
+    public int TimedOut;
+
+    /// <summary>The greatest length of the database's queue.</summary>
+    public int Queued;
+
+    /// <summary>Whether any request found the whole cache empty.</summary>
     public bool WasEmpty;
+
     public double ServedPercent => 100.0 * Served / Requests;
+
+    /// <summary>Counts a request's response.</summary>
+    public void Add(HttpStatusCode status)
+    {
+        if (status == HttpStatusCode.OK)
+            Served++;
+        else if (status == HttpStatusCode.GatewayTimeout)
+            TimedOut++;
+        else
+            Refused++;
+    }
 }
 
+/// <summary>A product page with cache-aside, which counts what happens to its requests.</summary>
 class ProductPage(IMemoryCache cache)
 {
-    public TimeSpan Ttl, Timeout;
+    /// <summary>How long a price stays in the cache.</summary>
+    public TimeSpan Ttl;
+
+    /// <summary>How long a request waits for its query.</summary>
+    public TimeSpan Timeout;
+
+    /// <summary>The database, whose queue the charts show.</summary>
     public Server Database = null!;
+
+    /// <summary>The counts for each second of the run.</summary>
     public readonly List<Counts> Seconds = [];
+
+    /// <summary>The limit on the queries in flight, or null if there is none.</summary>
     public virtual int? MaxQueries => null;
 
-    public string ExplainQueue(double waitSeconds) => waitSeconds <= Timeout.TotalSeconds
-        ? $"The queue stays within the timeout: {waitSeconds:0.##} s at most."
-        : Seconds.Exists(counts => counts.Queued > MaxQueries)
-        ? "A timeout frees its slot while its query stays queued, so the queue outgrows the limit."
-        : $"The queue grows to {waitSeconds:0.#} s, but the timeout is {Timeout.TotalSeconds} s.";
-
+    /// <summary>Serves one request for a book.</summary>
     public async Task ServeAsync(Client app, int book)
     {
         if (Seconds.Count <= app.Now.TotalSeconds)
@@ -37,16 +65,30 @@ class ProductPage(IMemoryCache cache)
         counts.Requests++;
         counts.WasEmpty |= cache is MemoryCache { Count: 0 };
         counts.Queued = Math.Max(counts.Queued, Database.QueueLength);
-        var isHit = cache.TryGetValue(book, out _);
-        counts.Misses += isHit ? 0 : 1;
-        _ = (isHit ? HttpStatusCode.OK : await LoadAndFillAsync(app, book)) switch
+        if (cache.TryGetValue(book, out _))
         {
-            HttpStatusCode.OK => counts.Served++,
-            HttpStatusCode.GatewayTimeout => counts.TimedOut++,
-            _ => counts.Refused++,
-        };
+            counts.Add(HttpStatusCode.OK);
+            return;
+        }
+        counts.Misses++;
+        counts.Add(await LoadAndFillAsync(app, book));
     }
 
+    /// <summary>Compares the longest wait in the database's queue with the timeout.</summary>
+    public string ExplainQueue(double waitSeconds)
+    {
+        if (waitSeconds <= Timeout.TotalSeconds)
+            return $"The queue stays within the timeout: {waitSeconds:0.##} s at most.";
+        if (Seconds.Exists(counts => counts.Queued > MaxQueries))
+        {
+            return "A timeout frees its slot while its query stays queued, "
+                + "so the queue outgrows the limit.";
+        }
+        return $"The queue grows to {waitSeconds:0.#} s, "
+            + $"but the timeout is {Timeout.TotalSeconds} s.";
+    }
+
+    /// <summary>Handles a miss. It fills the cache only if the response comes in time.</summary>
     protected virtual async Task<HttpStatusCode> LoadAndFillAsync(Client app, int book)
     {
         var price = await TryQueryAsync(app, book, Timeout);
@@ -57,83 +99,163 @@ class ProductPage(IMemoryCache cache)
     }
 }
 
-// Warms a cache, and sends it traffic.
+/// <summary>Fills a cache as on a normal day, with entries that expire one by one.</summary>
 void WarmCache(IMemoryCache cache, int books, TimeSpan ttl)
 {
-    for (var book = 0; book < 0.9 * books; book++)   // The others have just expired.
-        cache.Set(book, new Price(20), 1.1 * ttl * (book + 1) / books);   // Loaded one by one.
+    const double CachedShare = 0.9; // The others have just expired.
+    for (var book = 0; book < CachedShare * books; book++)
+    {
+        var timeLeft = 1.1 * ttl * (book + 1) / books;
+        cache.Set(book, new Price(20), timeLeft);
+    }
 }
 
-async Task SendTraffic(Client app, ProductPage page, int books, int perSecond, int seconds,
-    int firstBook = 0)
+/// <summary>Requests random books at a steady rate, without waiting for the responses.</summary>
+async Task SendTraffic(
+    Client app, ProductPage page, int books, int perSecond, int seconds, int firstBook = 0)
 {
-    for (var i = 0; i < perSecond * seconds; i++)
+    for (var sent = 1; sent <= perSecond * seconds; sent++)
     {
         _ = page.ServeAsync(app, firstBook + app.Random.Next(books));
-        await app.Delay(1.Seconds * (i + 1) / perSecond - app.Now);
+        var nextAt = 1.Seconds * sent / perSecond;
+        await app.Delay(nextAt - app.Now);
     }
-    await app.Delay(page.Timeout);   // The last requests are still waiting.
+    await app.Delay(page.Timeout); // The last requests are still waiting.
 }
 
+/// <summary>The lesson of the game in which you set the query limit.</summary>
 const string LimitLesson = "From this limit on, a full queue takes longer than the timeout.";
 
-// Sums up a finished run, and charts it.
+/// <summary>A finished run in which the cache was cleared, with its outcome and charts.</summary>
+/// <param name="name">The design's name in the charts.</param>
+/// <param name="sim">The run.</param>
+/// <param name="page">The page that served its requests.</param>
+/// <param name="capacity">The queries per second that the database can handle.</param>
 class FlushRun(string name, Simulation sim, ProductPage page, double capacity)
 {
+    const double HealthyPercent = 95;
+    const double DownPercent = 50;
+
     readonly List<Counts> seconds = page.Seconds;
-    int EmptyAt => seconds.FindIndex(1, s => s.WasEmpty)   // A cold start or a drain isn't a flush.
-        is > 0 and var at && seconds[at - 1].ServedPercent >= 50 ? at : -1;
-    int DownAt => seconds.FindIndex(Math.Max(EmptyAt, 0), s => s.ServedPercent < 95);
-    int BackAt => seconds.FindIndex(DownAt + 1, s => s.ServedPercent >= 95);
-    public double FinalPercent => seconds.TakeLast(10).Sum(s => s.ServedPercent) / 10;
-    public bool StaysDown => seconds[^1].ServedPercent < 50;
-    public string Outcome => StaysDown ? "doesn't recover" : DownAt < 0 ? "stays up"
-        : BackAt < 0 || FinalPercent < 95 ? $"serves {FinalPercent:0}%"
-        : $"is back in {BackAt - (EmptyAt < 0 ? DownAt : EmptyAt)} s";
+
+    /// <summary>The share of the requests that were served in the last ten seconds.</summary>
+    public double FinalPercent => seconds.TakeLast(10).Sum(second => second.ServedPercent) / 10;
+
+    /// <summary>Whether most requests still fail at the end.</summary>
+    public bool StaysDown => seconds[^1].ServedPercent < DownPercent;
+
+    /// <summary>The outcome's color in a game.</summary>
     public OutcomeKind Kind =>
-        StaysDown ? OutcomeKind.Harm : FinalPercent < 95 ? OutcomeKind.Refused : OutcomeKind.Safe;
+        StaysDown ? OutcomeKind.Harm
+        : FinalPercent < HealthyPercent ? OutcomeKind.Refused
+        : OutcomeKind.Safe;
 
-    public Picture DrawLoad() => DashboardChart.OfRuns(
-        (EmptyAt < 0 ? "The" : "After its cache is emptied, the") + $" shop {Outcome}",
-        new("time", "s"), Describe("", rows: .., sentences: ..));
-    public Picture DrawBeside(FlushRun other) => DashboardChart.OfRuns(
-        $"With a {name.ToLower()}, the shop {Outcome}", new("time", "s"),
-        other.Describe("No query limit", 1.., 1..2), Describe(name, 1.., 1..));
-
-    DashboardRun Describe(string heading, Range rows, Range sentences)
+    /// <summary>What the shop does, such as "is back in 6 s".</summary>
+    public string Outcome
     {
-        Series Area(string line, Func<Counts, double> measure, string color) => // Drawn mid-second.
-            new(line, [.. seconds.Select((counts, i) => (i + 0.5, measure(counts)))])
-                { IsArea = true, Color = color };
-        var misses = Area("misses", s => s.Misses, Palette.Demand);
-        var queue = Area("queued", s => s.Queued / capacity, Palette.Waiting);
-        Series[] requests = [Area("served", s => s.Served, Palette.Success),
-            Area("refused", s => s.Refused, Palette.Neutral),
-            Area("timed out", s => s.TimedOut, Palette.Harm)];
-        (Axis, IReadOnlyList<Series>)[] panels =
-        [
-            (new("cache misses", "per second"),
-                [misses, Series.Theory("database capacity", [0, seconds.Count], _ => capacity)]),
-            (new("database queue", "seconds of work"), [queue]),
-            (new("requests", "per second"),
-                [.. requests.Where(line => heading != "" || line.Points.Any(p => p.Y > 0))]),
-        ];
-        var (waitAt, wait) = queue.Points.MaxBy(p => p.Y);
-        var (peak, isLate) = (seconds.Max(s => s.Misses), StaysDown && seconds[^1].TimedOut > 0);
-        var lead = EmptyAt < 0 ? $"With a TTL of {page.Ttl.TotalSeconds} s, misses" : "Misses";
-        ChartNote[] notes =
-        [
-            new($"{lead} reach {peak / capacity:0.#} times what the database can answer.",
-                misses.Points.First(point => point.Y >= 0.9 * peak).X),
-            new(page.ExplainQueue(wait), waitAt, "queued"),
-            new(isLate ? "Only hits are served. No query returns in time to refill the cache."
-                : seconds.All(s => s.Refused == 0) ? ""
-                : "The misses that get through refill the cache.", 18, "requests")
-                { IsHarm = isLate },
-        ];
+        get
+        {
+            if (StaysDown)
+                return "doesn't recover";
+            var downAt = seconds.FindIndex(ClearedAt ?? 0, s => s.ServedPercent < HealthyPercent);
+            if (downAt < 0)
+                return "stays up";
+            var backAt = seconds.FindIndex(downAt + 1, s => s.ServedPercent >= HealthyPercent);
+            if (backAt < 0 || FinalPercent < HealthyPercent)
+                return $"serves {FinalPercent:0}%";
+            return $"is back in {backAt - (ClearedAt ?? downAt)} s";
+        }
+    }
+
+    // A cache that starts empty, or that drains during an outage, hasn't been cleared.
+    int? ClearedAt
+    {
+        get
+        {
+            var emptyAt = seconds.FindIndex(1, second => second.WasEmpty);
+            var wasUp = emptyAt > 0 && seconds[emptyAt - 1].ServedPercent >= DownPercent;
+            return wasUp ? emptyAt : null;
+        }
+    }
+
+    Series Misses => Plot("misses", second => second.Misses, Palette.Demand);
+
+    Series Queue => Plot("queued", second => second.Queued / capacity, Palette.Waiting);
+
+    Series[] Responses =>
+    [
+        Plot("served", second => second.Served, Palette.Success),
+        Plot("refused", second => second.Refused, Palette.Neutral),
+        Plot("timed out", second => second.TimedOut, Palette.Harm),
+    ];
+
+    /// <summary>Charts the misses, the database's queue and the responses.</summary>
+    public Picture DrawLoad()
+    {
+        var subject = ClearedAt is null ? "The shop" : "After its cache is emptied, the shop";
+        var limit = Series.Theory("database capacity", [0, seconds.Count], _ => capacity);
+        var responses = Responses.Where(series => series.Points.Any(point => point.Y > 0));
+        var run = Describe("", [ExplainMisses(), ExplainQueue(), ExplainResponses()],
+            (new("cache misses", "per second"), [Misses, limit]),
+            (new("database queue", "seconds of work"), [Queue]),
+            (new("requests", "per second"), [.. responses]));
+        return DashboardChart.OfRuns($"{subject} {Outcome}", new("time", "s"), run);
+    }
+
+    /// <summary>Charts this run beside one without a query limit.</summary>
+    public Picture DrawBeside(FlushRun other) => DashboardChart.OfRuns(
+        $"With a {name.ToLower()}, the shop {Outcome}",
+        new("time", "s"),
+        other.DescribeBriefly("No query limit", [other.ExplainQueue()]),
+        DescribeBriefly(name, [ExplainQueue(), ExplainResponses()]));
+
+    DashboardRun DescribeBriefly(string heading, ChartNote[] notes) => Describe(heading, notes,
+        (new("database queue", "seconds of work"), [Queue]),
+        (new("requests", "per second"), Responses));
+
+    DashboardRun Describe(
+        string heading, ChartNote[] notes, params (Axis, IReadOnlyList<Series>)[] panels)
+    {
         List<FaultPeriod> faults = [.. FaultPeriod.Of(sim.Faults.Schedule)];
-        if (EmptyAt > 0) faults.Add(new("cache emptied", EmptyAt - 0.5, EmptyAt + 0.5));
-        return new(heading, panels[rows])
-            { Notes = notes[sentences], Faults = faults, IsFailure = StaysDown };
+        if (ClearedAt is int at)
+            faults.Add(new("cache emptied", at - 0.5, at + 0.5));
+        return new(heading, panels) { Notes = notes, Faults = faults, IsFailure = StaysDown };
+    }
+
+    // Each second's count is drawn in the middle of that second.
+    Series Plot(string label, Func<Counts, double> measure, string color)
+    {
+        var points = seconds.Select((counts, index) => (index + 0.5, measure(counts)));
+        return new(label, [.. points]) { IsArea = true, Color = color };
+    }
+
+    ChartNote ExplainMisses()
+    {
+        var peak = seconds.Max(second => second.Misses);
+        var nearPeak = Misses.Points.First(point => point.Y >= 0.9 * peak);
+        var subject = ClearedAt is null
+            ? $"With a TTL of {page.Ttl.TotalSeconds} s, misses"
+            : "Misses";
+        var text = $"{subject} reach {peak / capacity:0.#} times what the database can answer.";
+        return new(text, nearPeak.X);
+    }
+
+    ChartNote ExplainQueue()
+    {
+        var (longestAt, longestWait) = Queue.Points.MaxBy(point => point.Y);
+        return new(page.ExplainQueue(longestWait), longestAt, "queued");
+    }
+
+    // A chart leaves out a note that has no text.
+    ChartNote ExplainResponses()
+    {
+        const double AtSeconds = 18;
+        var areQueriesLate = StaysDown && seconds[^1].TimedOut > 0;
+        var isShedding = seconds.Exists(second => second.Refused > 0);
+        var text =
+            areQueriesLate ? "Only hits are served. No query returns in time to refill the cache."
+            : isShedding ? "The misses that get through refill the cache."
+            : "";
+        return new(text, AtSeconds, "requests") { IsHarm = areQueriesLate };
     }
 }

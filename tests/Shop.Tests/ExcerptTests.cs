@@ -30,6 +30,12 @@ public sealed class ExcerptTests
         // RedisVersionTests runs this listing, because the shop has no Redis.
         ("15-caches.ipynb", "redis-version"),
 
+        // RedisOutageTests runs this one, for the same reason.
+        ("15-caches.ipynb", "redis-down"),
+
+        // EditFormTests runs this listing, because the shop has no edit form.
+        ("16-transactions.ipynb", "edit-form"),
+
         // EfCoreConcurrencyTests runs this listing, because the shop has no concurrency token.
         ("16-transactions.ipynb", "occ-text"),
 

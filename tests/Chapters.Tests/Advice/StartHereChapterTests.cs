@@ -207,7 +207,7 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
 
     private async Task<ShownAttack> AttackWebServerAsync(string webServer)
     {
-        await chapter.RunCellsAsync("store-run", "two-writers");
+        await chapter.RunCellsAsync("store-run");
         await chapter.RunAsync(webServer);
         await chapter.RunCellsAsync("restart-attack");
         return chapter.Attack;

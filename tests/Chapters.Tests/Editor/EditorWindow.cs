@@ -36,6 +36,12 @@ internal sealed class EditorWindow(IPage page, string workspace)
         await (await ScrollToAsync(Line("#!import").Or(foldedSetup).First, direction)).ClickAsync();
         if (addition.Length > 0)
         {
+            if (await foldedSetup.IsVisibleAsync())
+            {
+                await foldedSetup.DblClickAsync();
+                await Line("#!import").First.ClickAsync();
+            }
+
             await page.Keyboard.PressAsync("End");
             await page.Keyboard.InsertTextAsync(addition);
         }

@@ -18,8 +18,9 @@ public sealed class SearchStatusTests
         var window = await server.OpenAsync(Chapter);
         await window.TrustAsync();
         var count = window.Page.Locator(".cell-status-item:visible", new() { HasText = "so far" });
+        var line = await window.ScrollToAsync(window.Line("record Replicate"));
 
-        await window.RunInsteadAsync(window.Line("#!import"), LiveSearchTests.EndlessSearch);
+        await window.RunInsteadAsync(line, LiveSearchTests.EndlessSearch);
 
         var first = await count.InnerTextAsync();
         Assert.StartsWith("Survived", first, StringComparison.Ordinal);
@@ -33,5 +34,5 @@ public sealed class SearchStatusTests
     }
 
     private static ImmutableArray<CellOutput> OutputsOf(NotebookDocument notebook) =>
-        notebook.Cells.Single(cell => cell.Id == "setup").Outputs;
+        notebook.Cells.Single(cell => cell.Id == "messages").Outputs;
 }

@@ -13,7 +13,7 @@ public sealed class DiagramViewTests(WrittenBook book)
     public async Task Stepper_ByMouseKeyboardAndPlay_MarksEachEventAndEndsOnTheWholePicture()
     {
         var open = await book.OpenAsync("00-start-here.html");
-        var view = open.Cell("retry-run").Locator("diagram-view");
+        var view = open.Cell("versioned-run").Locator("diagram-view");
         var (caption, ring) = (view.GetByRole(AriaRole.Status), view.Locator(".whole .ring"));
 
         await Button(view, "Step").ClickAsync();
@@ -37,10 +37,10 @@ public sealed class DiagramViewTests(WrittenBook book)
     public async Task Diagram_OnAPhone_IsWholeWithItsTitleAsTextUntilATapEnlargesIt()
     {
         var open = await book.OpenAsync("00-start-here.html", Phone);
-        var view = open.Cell("retry-run").Locator("diagram-view");
+        var view = open.Cell("versioned-run").Locator("diagram-view");
         var frame = view.Locator(".stacked .frame");
 
-        await Expect(view.GetByText("A retry delivers the second book")).ToBeVisibleAsync();
+        await Expect(view.GetByText("With versions, the old retry does no harm")).ToBeVisibleAsync();
         await Expect(Button(view, "Enlarge")).ToBeVisibleAsync();
         Assert.Equal(0, await HiddenWidthAsync());
         await frame.ClickAsync();

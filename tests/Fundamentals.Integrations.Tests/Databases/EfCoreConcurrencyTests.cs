@@ -127,7 +127,7 @@ public sealed partial class EfCoreConcurrencyTests : IDisposable
 
         Assert.Equal(conflicts, error is DbUpdateConcurrencyException);
         Assert.Equal(conflicts ? (9, 2) : (100, 3), Saved());
-        Assert.Contains("`db.Entry(book).Property(b => b.Version).OriginalValue`", Cell("forms"));
+        Assert.Contains("db.Entry(book).Property(b => b.Version).OriginalValue", Cell("edit-form"));
     }
 
     [Fact]
