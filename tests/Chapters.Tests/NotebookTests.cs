@@ -44,7 +44,8 @@ public sealed class NotebookTests
     [MemberData(nameof(Book.Labs), MemberType = typeof(Book))]
     public void Cells_OfEveryNotebook_AreShortAndHaveIds(string notebook)
     {
-        var cells = Book.Load(notebook).Cells;
+        // As stored, so that a cell's script doesn't count.
+        var cells = NotebookDocument.Parse(File.ReadAllText(Book.PathOf(notebook)), notebook).Cells;
         Assert.Equal(cells.Length, cells.Select(cell => cell.Id).Where(id => id is not null).Distinct(StringComparer.Ordinal).Count());
         Assert.All(
             cells.Where(cell => cell.Kind == CellKind.Code && !CodeCell.IsSetup(cell.Source)),
