@@ -89,6 +89,18 @@ public sealed class StartHereChapterTests(StartHereChapterTests.Chapter chapter)
         Assert.Contains("sees 1 book", await chapter.RunAsync(chapter.Source("heal-run")));
     }
 
+    [Fact]
+    public async Task Partition_WithRetries_LetsTheReplicaCatchUp()
+    {
+        await chapter.RunCellsAsync("store-run", "shared-cart", "stubborn", "retry-scenario");
+
+        var cart = await chapter.RunAsync(chapter.Source("heal-run")
+            .Edit("RunSharedCart(sim)", "RunShop(sim)")
+            .Edit("DrawCart(sim)", """ReadCart(sim, "right")"""));
+
+        Assert.Equal("2 books", cart);
+    }
+
     [Theory]
     [InlineData("2 books", "Lose it", "broken", "right can't know")]
     [InlineData("2 books", "Cut this link", "broken", "right can't know")]
