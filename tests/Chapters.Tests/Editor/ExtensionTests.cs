@@ -20,10 +20,13 @@ public sealed class ExtensionTests
     {
         await using var server = new CodeServer();
         await server.InstallAsync();
+        server.KeepUnfolded(FirstChapter);
         var original = await File.ReadAllBytesAsync(Path.Combine(server.Workspace, FirstChapter), TestContext.Current.CancellationToken);
         var window = await server.OpenAsync(FirstChapter);
 
         await window.Text.GetByText("Restricted Mode").WaitForAsync();
+        // Scrolling before the chapter has been folded could pass its first game.
+        await window.Row("Continue").WaitForAsync();
         await window.ScrollToAsync(window.Page.Locator(".input-collapse-container:visible").First);
         await window.Row("Start here, 0 of 1 solved").WaitForAsync();
         await ExpectPictureUnderItsCellAsync(window);
@@ -41,6 +44,7 @@ public sealed class ExtensionTests
     {
         await using var server = new CodeServer(CodeServer.Old);
         await server.InstallAsync();
+        server.KeepUnfolded(FirstChapter);
         var window = await server.OpenAsync(FirstChapter);
         await window.Row("Start here, 0 of 1 solved").WaitForAsync();
         await window.WaitForKernelAsync();
