@@ -44,6 +44,7 @@ internal static class CommandLine
         VerifyCommand.Create(),
         ExecuteCommand.Create(),
         CheckCommand.Create(),
+        ReportCommand.Create(),
         InitCommand.Create(),
         InstallCommand.Create(),
         UninstallCommand.Create(),

@@ -82,6 +82,7 @@ public sealed class UsageTests : IDisposable
     [InlineData("serve", "-- serve notebooks/00-start-here.ipynb --port 8080")]
     [InlineData("verify", "-- verify notebooks/10-partitioning.ipynb")]
     [InlineData("check", "-- check --model register")]
+    [InlineData("report", "-- report exports")]
     [InlineData("install", "-- install --prefix")]
     [InlineData("uninstall", "-- uninstall")]
     public async Task Help_OfAVerb_HasExamples(string verb, string example)
