@@ -13,6 +13,7 @@ namespace Fundamentals.Clocks;
 /// </remarks>
 /// <param name="Dot">The write that created this version.</param>
 /// <param name="Context">The writes that its client had seen. Must not include the dot.</param>
+[JsonConverter(typeof(ClockJsonConverter))]
 public sealed record DottedVersionVector(Dot Dot, VersionVector Context)
 {
     /// <summary>Gets the writes that the version's client had seen.</summary>
@@ -58,7 +59,7 @@ public sealed record DottedVersionVector(Dot Dot, VersionVector Context)
 /// </remarks>
 /// <param name="Node">The node that accepted the write.</param>
 /// <param name="Counter">The write's sequence number at that node, starting at 1.</param>
-[method: JsonConstructor]
+[JsonConverter(typeof(ClockJsonConverter))]
 public readonly record struct Dot(string Node, long Counter) : IComparable<Dot>
 {
     /// <summary>Gets the node that accepted the write.</summary>

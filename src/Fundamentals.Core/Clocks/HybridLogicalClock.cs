@@ -12,6 +12,7 @@ namespace Fundamentals.Clocks;
 /// whose clock is a year ahead drags all the others forward. The clock is immutable, and every operation is
 /// O(1).</para>
 /// </remarks>
+[JsonConverter(typeof(ClockJsonConverter))]
 public sealed record HybridLogicalClock
 {
     /// <summary>Creates a node's clock, before its first event.</summary>
@@ -29,7 +30,6 @@ public sealed record HybridLogicalClock
     }
 
     /// <summary>Restores a node's clock from the timestamp of its latest event.</summary>
-    [JsonConstructor]
     public HybridLogicalClock(HybridTimestamp timestamp, TimeSpan? maxOffset = null)
         : this(timestamp.Node, maxOffset) => Timestamp = timestamp;
 

@@ -9,6 +9,7 @@ namespace Fundamentals.Clocks;
 /// If e happened before f, then e has the smaller timestamp. The converse doesn't hold, so use a
 /// <see cref="VectorClock"/> to detect concurrency. The clock is immutable, and every operation is O(1).
 /// </remarks>
+[JsonConverter(typeof(ClockJsonConverter))]
 public sealed record LamportClock
 {
     /// <summary>Creates a node's clock with its counter at 0.</summary>
@@ -20,7 +21,6 @@ public sealed record LamportClock
     }
 
     /// <summary>Restores a node's clock from the timestamp of its latest event.</summary>
-    [JsonConstructor]
     public LamportClock(LamportTimestamp timestamp)
         : this(timestamp.Node) => Timestamp = timestamp;
 

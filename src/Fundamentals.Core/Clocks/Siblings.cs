@@ -1,3 +1,5 @@
+using System.Text.Json;
+
 namespace Fundamentals.Clocks;
 
 /// <summary>
@@ -31,12 +33,27 @@ public sealed record Siblings<T>
 
     /// <summary>Restores a stored state.</summary>
     /// <exception cref="ArgumentException">A version's dot is repeated, or isn't in the context.</exception>
-    [JsonConstructor]
     public Siblings(VersionVector context, IReadOnlyList<DottedValue<T>> versions)
         : this(context ?? throw new ArgumentNullException(nameof(context)), versions.AsEnumerable())
     {
         if (versions.Select(version => version.Dot).Distinct().Count(context.Covers) < versions.Count)
             throw new ArgumentException($"Each version needs a dot of its own in {context}.", nameof(versions));
+    }
+
+    /// <summary>Restores a state for System.Text.Json. A converter would hide T from its source generator.</summary>
+    /// <exception cref="JsonException">The state is invalid.</exception>
+    [JsonConstructor]
+    [EditorBrowsable(EditorBrowsableState.Never)]
+    public Siblings(IReadOnlyList<DottedValue<T>> versions, VersionVector context)
+    {
+        try
+        {
+            (Context, _versions) = (context, new Siblings<T>(context, versions)._versions);
+        }
+        catch (ArgumentException error)
+        {
+            throw new JsonException($"The JSON isn't a valid set of siblings. {error.Message}", error);
+        }
     }
 
     private Siblings(VersionVector context, IEnumerable<DottedValue<T>> versions) => (Context, _versions) = (context, [.. versions.OrderBy(version => version.Dot)]);

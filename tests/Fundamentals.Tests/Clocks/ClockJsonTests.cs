@@ -20,6 +20,7 @@ public sealed partial class ClockJsonTests
             DictionaryKeyPolicy = JsonNamingPolicy.SnakeCaseLower,
             DefaultIgnoreCondition = JsonIgnoreCondition.WhenWritingDefault,
         },
+        new() { NumberHandling = JsonNumberHandling.WriteAsString | JsonNumberHandling.AllowReadingFromString },
         GeneratedJson.Default.Options,
     ];
 
@@ -60,17 +61,40 @@ public sealed partial class ClockJsonTests
     [InlineData(typeof(VectorClock), """{"a":1,"a":2}""")]
     [InlineData(typeof(VersionVector), """{"a":-1}""")]
     [InlineData(typeof(VersionVector), "[]")]
-    public void Deserialize_InvalidVectorOrTimestamp_ThrowsAJsonException(Type type, string json) =>
-        Assert.Throws<JsonException>(() => JsonSerializer.Deserialize(json, type));
+    [InlineData(typeof(VersionVector), """{"a":"99999999999999999999"}""")]
+    [InlineData(typeof(Dot), "{}")]
+    [InlineData(typeof(Dot), """{"Node":"a","Counter":-1}""")]
+    [InlineData(typeof(Dot), """{"Node":"a","Counter":1,"Counter":2}""")]
+    [InlineData(typeof(DottedVersionVector), """{"Dot":{"Node":"a","Counter":1},"Context":{"a":1}}""")]
+    [InlineData(typeof(DottedVersionVector), """{"Dot":{"Node":"a","Counter":1},"Context":null}""")]
+    [InlineData(typeof(LamportClock), "{}")]
+    [InlineData(typeof(LamportClock), """{"Timestamp":{"Counter":0,"Node":null}}""")]
+    [InlineData(typeof(HybridLogicalClock), "{}")]
+    [InlineData(typeof(Siblings<string>), "{}")]
+    [InlineData(typeof(Siblings<string>), """{"Context":{}}""")]
+    [InlineData(typeof(Siblings<string>), """{"Context":{},"Versions":[{}]}""")]
+    [InlineData(typeof(Siblings<string>), """{"Context":{},"Versions":[{"Dot":{"Node":"a","Counter":1}}]}""")]
+    public void Deserialize_InvalidJson_ThrowsAJsonException(Type type, string json) => Assert.All(
+        Settings, options => Assert.Throws<JsonException>(() => JsonSerializer.Deserialize(json, type, options)));
+
+    [Fact]
+    public void Deserialize_QuotedNumber_FollowsTheOptions()
+    {
+        const string Json = """{"counter":"5","node":"Paris"}""";
+
+        Assert.Equal(new(5, "Paris"), JsonSerializer.Deserialize<LamportTimestamp>(Json, JsonSerializerOptions.Web));
+        Assert.Throws<JsonException>(() => JsonSerializer.Deserialize<LamportTimestamp>(Json));
+    }
 
     [Theory]
-    [InlineData(typeof(Dot), "{}")]
-    [InlineData(typeof(LamportClock), "{}")]
-    [InlineData(typeof(HybridLogicalClock), "{}")]
-    [InlineData(typeof(Siblings<int>), "{}")]
-    [InlineData(typeof(Siblings<int>), """{"Context":{},"Versions":[{"Dot":{"Node":"a","Counter":1},"Value":7}]}""")]
-    public void Deserialize_IncompleteState_IsRefusedByItsConstructor(Type type, string json) =>
-        Assert.ThrowsAny<ArgumentException>(() => JsonSerializer.Deserialize(json, type));
+    [InlineData(typeof(LamportClock), """{"Timestamp":{"Counter":1,"Node":"a"}}""")]
+    [InlineData(typeof(DottedVersionVector), """{"Dot":{"Node":"a","Counter":2},"Context":{"a":1}}""")]
+    [InlineData(typeof(Siblings<int>), """{"Context":{"a":1},"Versions":[{"Dot":{"Node":"a","Counter":1},"Value":7}]}""")]
+    [InlineData(
+        typeof(HybridLogicalClock),
+        """{"MaxOffset":"00:00:01","Timestamp":{"Physical":"1970-01-01T00:00:00+00:00","Logical":0,"Node":"a"}}""")]
+    public void RoundTrip_StoredJson_KeepsItsFormat(Type type, string json) =>
+        Assert.Equal(json, JsonSerializer.Serialize(JsonSerializer.Deserialize(json, type)));
 
     private static T? RoundTrip<T>(T value, JsonSerializerOptions options) =>
         JsonSerializer.Deserialize<T>(JsonSerializer.Serialize(value, options), options);
@@ -100,5 +124,7 @@ public sealed partial class ClockJsonTests
         Siblings<string?> Siblings, LamportTimestamp? Optional);
 
     [JsonSerializable(typeof(EveryClock))]
+    [JsonSerializable(typeof(HybridTimestamp))]
+    [JsonSerializable(typeof(LamportTimestamp))]
     private sealed partial class GeneratedJson : JsonSerializerContext;
 }
