@@ -135,7 +135,8 @@ public static class CausalityDiagram
         {
             foreach (var (row, node) in _nodes.Index())
             {
-                _canvas.Text(new(Canvas.Margin, Y(row)), Font.Name.Fit(node, Left - Canvas.Margin - 6), Font.Name);
+                var name = Font.Name.FitName(node, Left - Canvas.Margin - 6, _nodes);
+                _canvas.Text(new(Canvas.Margin, Y(row)), name, Font.Name);
                 _canvas.Line(new(Left, Y(row)), new(Right, Y(row)), Ink.Quiet, 1.5);
             }
 

@@ -1,3 +1,4 @@
+using System.Buffers;
 using System.Globalization;
 using System.Text;
 
@@ -14,6 +15,11 @@ internal sealed record Font(int Size, bool IsBold = false)
     public static readonly Font Value = new(13, IsBold: true);
     public static readonly Font Body = new(14);
     public static readonly Font Small = new(12);
+
+    // The part of a shortened name that follows its ellipsis can have this much of its room.
+    private const double ShareOfEnd = 0.6;
+
+    private static readonly SearchValues<char> Separators = SearchValues.Create(" -_./:");
 
     // The advance widths of the printable ASCII characters in Helvetica and Arial, in hundredths of the size.
     private static ReadOnlySpan<byte> Widths =>
@@ -67,6 +73,18 @@ internal sealed record Font(int Size, bool IsBold = false)
         return WidthOf(text) <= width ? text : $"{Prefix(text, width - WidthOf("…")).TrimEnd()}…";
     }
 
+    /// <summary>Shortens a name to a width, but keeps the part that tells it from others that would look alike.</summary>
+    public string FitName(string name, double width, IEnumerable<string> others)
+    {
+        var cut = Fit(name, width);
+        List<string> alike = cut == name ? [] : [.. others.Where(other => other != name && Fit(other, width) == cut)];
+        var start = StartOfDifference(name, alike);
+        if (start == 0)
+            return cut;
+        var end = FitName(name[start..], width * ShareOfEnd, alike.Select(other => other[start..]));
+        return $"{Prefix(cut, width - WidthOf($"…{end}")).TrimEnd('…')}…{end}";
+    }
+
     /// <summary>Breaks text into lines of at most a width in pixels, between words where it can.</summary>
     public List<string> Wrap(string text, double width)
     {
@@ -79,6 +97,17 @@ internal sealed record Font(int Size, bool IsBold = false)
         }
 
         return lines;
+    }
+
+    // That's where the word starts, unless it's too far back.
+    private static int StartOfDifference(string name, List<string> others)
+    {
+        const int MaxLookBack = 3;
+        var same = others.Select(other => name.AsSpan().CommonPrefixLength(other)).DefaultIfEmpty().Min();
+        var word = name.AsSpan(0, same).LastIndexOfAny(Separators) + 1;
+        if (word > 0 && same - word <= MaxLookBack)
+            return word;
+        return same > 0 && char.IsHighSurrogate(name[same - 1]) ? same - 1 : same;
     }
 
     private string Prefix(string text, double width)

@@ -217,7 +217,7 @@ public static class HistoryDiagram
 
         private void DrawRow(int row, string name)
         {
-            var text = Font.Name.Fit(name, Left - 16);
+            var text = Font.Name.FitName(name, Left - 16, _clients);
             _canvas.Text(new(Left - 12 - Font.Name.WidthOf(text), Y(row)), text, Font.Name);
             _canvas.Line(new(Left, Y(row)), new(Right, Y(row)), Ink.Faint, 1.5);
         }

@@ -208,7 +208,7 @@ public static class RingDiagram
                     continue;
 
                 // A label that would cover another one slides clockwise.
-                var text = Font.Name.Fit(node, 56);
+                var text = Font.Name.FitName(node, 56, points.Select(other => other.Node));
                 labelTurn = Math.Max(labelTurn, turn);
                 while (labels.Exists(LabelBox(text, labelTurn).Meets) && labelTurn < turn + 1)
                     labelTurn += 0.002;
@@ -249,7 +249,8 @@ public static class RingDiagram
             var equalX = corner.X + (panel.Rows.Count > 0 ? fullWidth * equalShare : 0);
             foreach (var (i, node) in rows.Index().Where(row => Shares.ContainsKey(row.Item)))
             {
-                var (y, name, text) = (corner.Y + ((i + 1) * RowHeight), Font.Body.Fit(node, 80), ShareText(node));
+                var name = Font.Body.FitName(node, 80, rows);
+                var (y, text) = (corner.Y + ((i + 1) * RowHeight), ShareText(node));
                 var bar = new Box(corner.X, y - 7, fullWidth * Shares[node], 14);
                 canvas.Text(new(corner.X - 8 - Font.Body.WidthOf(name), y), name, Font.Body);
                 canvas.Rectangle(bar, InkOf(node), radius: 2);

@@ -94,7 +94,7 @@ internal sealed class BarDrawing(BarLayout layout)
 
     private void DrawRow(DurationBar row, double y)
     {
-        _canvas.Text(new(NameLeftOf(row), y), NameOf(row), Font.Body);
+        _canvas.Text(new(NameLeftOf(row), y), layout.NameOfRow(row), Font.Body);
         DrawBar(row, y);
         var labelLeft = layout.FindLabelLeft(row);
 

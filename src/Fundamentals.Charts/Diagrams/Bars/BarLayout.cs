@@ -27,7 +27,7 @@ internal sealed class BarLayout
     {
         Rows = bars.FindAll(bar => !bar.IsDeadline);
         Deadlines = [.. bars.Where(bar => bar.IsDeadline).OrderBy(bar => bar.To)];
-        Left = 12 + Rows.Max(bar => NameLeftOf(bar) + Font.Body.WidthOf(NameOf(bar)));
+        Left = 12 + Rows.Max(bar => NameLeftOf(bar) + Font.Body.WidthOf(NameOfRow(bar)));
 
         List<TimeSpan> times = [.. Rows.Select(bar => bar.From), .. Deadlines.Select(deadline => deadline.To)];
         if (until is null || Deadlines is [])
@@ -59,6 +59,8 @@ internal sealed class BarLayout
         deadline.Group is "" || deadline.Group == row.Group;
 
     public static string NameOf(DurationBar bar) => Font.Body.Fit(bar.Name, MaxNameWidth);
+
+    public string NameOfRow(DurationBar row) => Font.Body.FitName(row.Name, MaxNameWidth, Rows.Select(bar => bar.Name));
 
     public static double NameLeftOf(DurationBar bar) => Canvas.Margin + (Indent * Math.Min(bar.Depth, MaxIndents));
 

@@ -64,7 +64,7 @@ internal sealed class CascadeDrawing(Cascade cascade, NodeColors colors)
 
     private static string Text(FormattableString path) => path.ToString(CultureInfo.InvariantCulture);
 
-    private static string NameOf(string node) => Font.Name.Fit(node, 80);
+    private string NameOf(string node) => Font.Name.FitName(node, 80, cascade.Nodes);
 
     private static string Rectangle(Box box) =>
         Text($"M{box.Left:0.#} {box.Top:0.#}h{box.Width:0.#}v{box.Height:0.#}h{-box.Width:0.#}z");

@@ -101,7 +101,8 @@ internal sealed class TimeAxis
     }
 
     private static double LeftOf(Scene scene) => Canvas.Margin + 12 + scene.Lines
-        .Select(line => Font.Name.WidthOf(Drawing.NameOf(line))).Append(Font.Small.WidthOf(Drawing.NotToScale)).Max();
+        .Select(line => Font.Name.WidthOf(Drawing.NameOf(line, scene)))
+        .Append(Font.Small.WidthOf(Drawing.NotToScale)).Max();
 
     // A label gets its room in a step that no arrow spans, so that no message looks slow.
     private static Need? RoomFor(object subject, Scene scene, TimeSpan[] times)

@@ -16,11 +16,13 @@ internal sealed class ActorBox
     private static readonly Hue Said = new(Ink.Text, Ink.Text, Ink.Faint);
 
     private readonly bool _isUser;
+    private readonly IReadOnlyList<string> _names;
 
     public ActorBox(Film film, string name)
     {
         Name = name;
         _isUser = film.IsUser(name);
+        _names = film.Scene.Lines;
         for (var beat = 0; beat < film.Beats.Count; beat++)
         {
             var state = ActorState.Of(film, name, beat);
@@ -55,7 +57,7 @@ internal sealed class ActorBox
         canvas.Rectangle(Box, hue.Fill, hue.Line, radius: _isUser ? 16 : 5);
         var room = Box.Width - (2 * Inset);
         var y = Box.Middle().Y - (HeightOf(state) / 2) + Inset;
-        canvas.CenteredText(Row(NameHeight).Middle(), Font.Name.Fit(Words.Name(Name), room), Font.Name);
+        canvas.CenteredText(Row(NameHeight).Middle(), Font.Name.FitName(Name, room, _names), Font.Name);
         if (state.Value is { } value)
             canvas.Value(Row(ValueHeight), value.Label, value.Hue, state.IsStale);
         if (state.Variable is { } variable)

@@ -118,7 +118,8 @@ internal sealed class PanelDrawing(Canvas canvas, List<Panel> panels, double wid
     {
         var isAlone = panel.OutageOf(name) is null && state is { Role: null, Term: null };
         var font = Font.Name.WidthOf(name) <= NameWidth - 8 ? Font.Name : new Font(12, IsBold: true);
-        canvas.Text(corner with { Y = corner.Y + (isAlone ? CellHeight / 2 : 13) }, font.Fit(name, NameWidth - 8), font);
+        var label = font.FitName(name, NameWidth - 8, _names);
+        canvas.Text(corner with { Y = corner.Y + (isAlone ? CellHeight / 2 : 13) }, label, font);
         var below = corner with { Y = corner.Y + 34 };
         if (panel.OutageOf(name) is { } outage)
         {

@@ -97,7 +97,8 @@ internal sealed class TransactionDrawing(TransactionRun run)
     {
         var x = area.Left + (area.Width / 2);
         canvas.CenteredText(new(x, _top - 32), kind, Font.Small, Ink.Quiet);
-        canvas.CenteredText(new(x, _top - 14), Font.Value.Fit(name, area.Width), Font.Value, ink);
+        var names = run.Transactions.Select(transaction => transaction.Name).Concat(run.Keys);
+        canvas.CenteredText(new(x, _top - 14), Font.Value.FitName(name, area.Width, names), Font.Value, ink);
     }
 
     private void DrawLane(Canvas canvas, StoreTransaction transaction)
