@@ -59,7 +59,7 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
         var isSlip = !isInList && statement is EmptyStatementSyntax or LocalDeclarationStatementSyntax;
         if (isSlip || !IsObserved(statement))
             return ("", "");
-        var before = Guard(OnEntering(statement) + (HasLine(statement) ? Line(statement) : ""));
+        var before = Guard(OnEntering(statement) + LineBefore(statement));
         var after = statement switch
         {
             IfStatementSyntax { Else: null } test => $"else{{{Guard(Branch(test, isTaken: false))}}}",
@@ -96,6 +96,18 @@ internal sealed class LineProbes(SyntaxNode root, CellSource source)
     private static bool IsTightLoop(SyntaxNode node) =>
         node is ForStatementSyntax or WhileStatementSyntax or DoStatementSyntax
         && !node.DescendantNodes().Any(IsCall);
+
+    // A labeled break or continue needs its label directly on the loop or switch, so that probe goes before the label.
+    private string LineBefore(StatementSyntax statement) => statement switch
+    {
+        LabeledStatementSyntax { Statement: var target } when CanBeLeft(target) => LineOf(target),
+        { Parent: LabeledStatementSyntax } when CanBeLeft(statement) => "",
+        _ => LineOf(statement),
+    };
+
+    private static bool CanBeLeft(StatementSyntax statement) => IsLoop(statement) || statement is SwitchStatementSyntax;
+
+    private string LineOf(StatementSyntax statement) => HasLine(statement) ? Line(statement) : "";
 
     private static bool HasLine(StatementSyntax statement) => statement switch
     {
