@@ -69,7 +69,7 @@ public sealed class Lab : IAsyncDisposable
         var folder = FolderOf(name);
         var server = new LabServer(name, file, [.. arguments(folder)], folder, port)
         {
-            HasFixedEnvironment = program.IsBuiltIn,
+            Variables = program.Variables,
         };
         _servers.Add(server);
         Network.AddServer(name);

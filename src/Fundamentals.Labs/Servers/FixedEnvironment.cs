@@ -4,7 +4,7 @@ using System.Runtime.InteropServices;
 namespace Fundamentals.Labs;
 
 /// <summary>
-/// The environment of the built-in servers and their tools. They would otherwise obey variables that the reader has
+/// The environment of a lab's servers and their tools. They would otherwise obey variables that the reader has
 /// set for other work, such as <c>PGSSLMODE</c>, <c>ETCD_NAME</c> or <c>JAVA_TOOL_OPTIONS</c>.
 /// </summary>
 internal static class FixedEnvironment

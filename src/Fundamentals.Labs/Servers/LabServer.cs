@@ -47,7 +47,7 @@ public sealed class LabServer : IAsyncDisposable
     /// <summary>Gets a value indicating whether its process runs.</summary>
     public bool IsRunning => _watchers.Count > 0 && !_watchers[^1].HasExited;
 
-    internal bool HasFixedEnvironment { get; init; }
+    internal IEnumerable<KeyValuePair<string, string>> Variables { get; init; } = [];
 
     /// <summary>Ends its process at once, as a power cut would. Its files stay.</summary>
     public async Task CrashAsync()
@@ -94,8 +94,9 @@ public sealed class LabServer : IAsyncDisposable
             UseShellExecute = false,
             WorkingDirectory = Folder,
         };
-        if (HasFixedEnvironment)
-            FixedEnvironment.ApplyTo(start);
+        FixedEnvironment.ApplyTo(start);
+        foreach (var (name, value) in Variables)
+            start.Environment[name] = value;
         LoopbackHttp.ExemptFromProxy(start.Environment);
         var earlierLogLines = ReadLog().Count();
         var watcher = Process.Start(start)!;

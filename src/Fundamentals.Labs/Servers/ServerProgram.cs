@@ -1,3 +1,5 @@
+using System.Collections.ObjectModel;
+
 namespace Fundamentals.Labs;
 
 /// <summary>A program that people install with their system's packages.</summary>
@@ -18,9 +20,9 @@ public sealed record ServerProgram(string Name, string Apt, string Brew)
     /// <summary>Gets folders where it is looked for first.</summary>
     public IReadOnlyList<string> Folders { get; init; } = [];
 
-    /// <summary>Gets a value indicating whether it runs in the <see cref="FixedEnvironment"/>.</summary>
-    /// <remarks>A user's own program inherits every variable, because that may be how it's configured.</remarks>
-    internal bool IsBuiltIn { get; init; }
+    /// <summary>Gets the environment variables to set for it.</summary>
+    /// <remarks>Of your own, it inherits only those that any program needs, such as PATH and HOME.</remarks>
+    public IReadOnlyDictionary<string, string> Variables { get; init; } = ReadOnlyDictionary<string, string>.Empty;
 
     /// <summary>Gets the oldest version that counts as installed, or null if any does.</summary>
     internal Version? MinimumVersion { get; init; }

@@ -9,7 +9,6 @@ internal static class EmbeddedGarnet
     /// <summary>The <c>dotnet</c> that this process runs on, which a kernel may not have on its PATH.</summary>
     public static readonly ServerProgram Host = new("dotnet", Apt: "dotnet-runtime-10.0", Brew: "dotnet")
     {
-        IsBuiltIn = true,
         // The runtime is in <root>/shared/Microsoft.NETCore.App/<version>.
         Folders = [Path.GetFullPath("../../..", RuntimeEnvironment.GetRuntimeDirectory())],
     };

@@ -11,7 +11,6 @@ public sealed class EtcdCluster : RaftStore
     /// <summary>The program.</summary>
     public static readonly ServerProgram Program = new("etcd", Apt: "etcd-server", Brew: "etcd")
     {
-        IsBuiltIn = true,
         // Ubuntu 22.04 has 3.3, which rejects --pre-vote.
         MinimumVersion = new(3, 4),
     };

@@ -9,10 +9,7 @@ namespace Fundamentals.Labs;
 public sealed class MemcachedClient
 {
     /// <summary>The program.</summary>
-    public static readonly ServerProgram Program = new("memcached", Apt: "memcached", Brew: "memcached")
-    {
-        IsBuiltIn = true,
-    };
+    public static readonly ServerProgram Program = new("memcached", Apt: "memcached", Brew: "memcached");
 
     private readonly StreamReader _answers;
     private readonly StreamWriter _requests;

@@ -9,10 +9,7 @@ namespace Fundamentals.Labs;
 public sealed class NatsQueue : IAsyncDisposable
 {
     /// <summary>The program.</summary>
-    public static readonly ServerProgram Program = new("nats-server", Apt: "nats-server", Brew: "nats-server")
-    {
-        IsBuiltIn = true,
-    };
+    public static readonly ServerProgram Program = new("nats-server", Apt: "nats-server", Brew: "nats-server");
 
     private const string Name = "orders";
 

@@ -59,7 +59,7 @@ public sealed class PostgresPair
         RunAsync(Part("initdb"), "--pgdata", data, "--username", User, "--auth", "trust", "--no-sync", "--no-locale", "--encoding", "UTF8"));
 
     private static ServerProgram Part(string name) =>
-        new(name, Apt: "postgresql", Brew: "postgresql") { IsBuiltIn = true };
+        new(name, Apt: "postgresql", Brew: "postgresql");
 
     private static async Task<LabServer> StartAsync(Lab lab, string name, int port, Func<string, Task> fill)
     {

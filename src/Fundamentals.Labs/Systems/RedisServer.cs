@@ -6,10 +6,7 @@ namespace Fundamentals.Labs;
 public static class RedisServer
 {
     /// <summary>The program.</summary>
-    public static readonly ServerProgram Program = new("redis-server", Apt: "redis-server", Brew: "redis")
-    {
-        IsBuiltIn = true,
-    };
+    public static readonly ServerProgram Program = new("redis-server", Apt: "redis-server", Brew: "redis");
 
     /// <summary>Gets a value indicating whether labs run on Garnet, since there is no Redis.</summary>
     /// <remarks>It's false while Redis is being installed, so that a lab doesn't change servers halfway.</remarks>

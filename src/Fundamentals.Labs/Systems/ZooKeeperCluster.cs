@@ -15,7 +15,6 @@ public sealed class ZooKeeperCluster
     /// <summary>The program: ZooKeeper runs on Java, and comes as a library for it.</summary>
     public static readonly ServerProgram Program = new("java", Apt: "default-jre-headless libzookeeper-java", Brew: "zookeeper")
     {
-        IsBuiltIn = true,
         // macOS has a program of that name that only says that there is none.
         Folders = [$"{Environment.GetEnvironmentVariable("JAVA_HOME")}/bin", "/opt/homebrew/opt/openjdk/bin", "/usr/local/opt/openjdk/bin"],
     };

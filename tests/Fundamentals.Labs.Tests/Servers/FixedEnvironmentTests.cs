@@ -25,11 +25,15 @@ public sealed class FixedEnvironmentTests : IAsyncDisposable
     }
 
     [Fact]
-    public async Task Start_UsersOwnProgram_InheritsTheirSettings()
+    public async Task Start_UsersOwnProgram_GetsOnlyTheSettingsThatItNames()
     {
         SetVariable("READERS_SETTING", "on");
+        var mine = new ServerProgram("mine", Apt: "mine", Brew: "mine")
+        {
+            Variables = new Dictionary<string, string> { ["DB_MODE"] = "test" },
+        };
 
-        Assert.EndsWith("Its log: on", await EchoAsync(new("mine", Apt: "mine", Brew: "mine"), "$READERS_SETTING"));
+        Assert.EndsWith("Its log: test", await EchoAsync(mine, "$DB_MODE $READERS_SETTING"));
     }
 
     [Fact]
