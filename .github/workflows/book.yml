@@ -34,8 +34,8 @@ jobs:
     outputs:
       site-url: ${{ steps.pages.outputs.url }}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 11.0.x
         env:

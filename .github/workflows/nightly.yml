@@ -31,16 +31,16 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           # The saved-work part takes the last release's notebooks from the history. A depth of 0 fetches all of it.
           fetch-depth: ${{ matrix.part == 'saved-work' && '0' || '1' }}
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: ${{ matrix.part == 'oldest-sdk' && '11.0.100' || '11.0.x' }}
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - uses: mamba-org/setup-micromamba@v3
@@ -52,13 +52,13 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 11.0.x
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
-      - uses: actions/setup-node@v5
+      - uses: actions/setup-node@v7
         with:
           node-version: 26
       - uses: mamba-org/setup-micromamba@v3
@@ -71,8 +71,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 15
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 11.0.x
         env:

@@ -29,10 +29,10 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
         with:
           path: Zoë O'Brien
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 11.0.x
         env:
@@ -67,8 +67,8 @@ jobs:
     runs-on: ubuntu-24.04
     timeout-minutes: 45
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 11.0.x
         env:
@@ -89,6 +89,13 @@ jobs:
         run: >-
           devcontainer exec --workspace-folder .
           dotnet run --project src/Fundamentals.Cli -c Release -- verify my-course/00-start-here.ipynb
+      # The container's own setup only reports a server that it can't install.
+      - name: Install every lab's server
+        run: devcontainer exec --workspace-folder . bash .devcontainer/install-servers.sh
+      - name: Run the labs
+        run: >-
+          devcontainer exec --workspace-folder .
+          bash -c "dotnet run --project src/Fundamentals.Cli -c Release -- verify notebooks/labs/*.ipynb"
 
   # The same tests where Jupyter and the browser may be absent: those skip, and say so.
   tests:
@@ -99,8 +106,8 @@ jobs:
     runs-on: ${{ matrix.os }}
     timeout-minutes: 60
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-dotnet@v5
+      - uses: actions/checkout@v7
+      - uses: actions/setup-dotnet@v6
         with:
           dotnet-version: 11.0.x
         env:
