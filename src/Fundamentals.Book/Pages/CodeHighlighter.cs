@@ -174,7 +174,8 @@ internal sealed class CodeHighlighter(RenderCache? cache = null) : IDisposable
         project = NewDocument(SessionUsings.AsGlobalUsings, folder, SourceCodeKind.Regular).Project;
         foreach (var file in root is null ? [] : ProjectFiles.In(root).Where(InputFile.HasContent))
         {
-            if (InputFile.ReadText(file) is var text && CodeNesting.IsHarmless(text))
+            // Only the colors depend on this text, so an invalid byte is no reason to stop.
+            if (File.ReadAllText(file) is var text && CodeNesting.IsHarmless(text))
                 project = project.AddDocument(Path.GetFileName(file), SourceText.From(text), filePath: file).Project;
         }
 

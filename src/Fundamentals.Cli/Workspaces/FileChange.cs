@@ -85,14 +85,24 @@ internal sealed record FileChange(string Name, ChangeKind Kind, WorkspaceFile? F
         }
     }
 
-    // The course writes LF, and Git on Windows turns that into CRLF, which doesn't count as work.
+    // The course writes UTF-8 with LF. Git on Windows turns that into CRLF, and some editors add a byte order mark,
+    // neither of which counts as work.
     private static string[] FingerprintsOf(WorkspaceFile file)
     {
-        if (WorkspaceFile.IsInternal(file.Name) || !file.Content.Contains((byte)'\r'))
+        if (WorkspaceFile.IsInternal(file.Name))
             return [file.Fingerprint];
-
-        // Latin-1 leaves every other byte as it is.
-        var text = Encoding.Latin1.GetString(file.Content).Replace("\r\n", "\n", StringComparison.Ordinal);
-        return [file.Fingerprint, new WorkspaceFile(file.Name, Encoding.Latin1.GetBytes(text)).Fingerprint];
+        try
+        {
+            var text = InputFile.Decode(file.Content, file.Name).Replace("\r\n", "\n", StringComparison.Ordinal);
+            var plain = Encoding.UTF8.GetBytes(text);
+            return plain.SequenceEqual(file.Content)
+                ? [file.Fingerprint]
+                : [file.Fingerprint, new WorkspaceFile(file.Name, plain).Fingerprint];
+        }
+        catch (IOException)
+        {
+            // It isn't text, as with a picture.
+            return [file.Fingerprint];
+        }
     }
 }

@@ -20,9 +20,9 @@ internal sealed record WorkspaceFile(string Name, byte[] Content)
     {
         try
         {
-            return IsNotebook(Name) ? EditionOf(NotebookDocument.Parse(Encoding.UTF8.GetString(Content), Name)) : null;
+            return IsNotebook(Name) ? EditionOf(NotebookDocument.Parse(InputFile.Decode(Content, Name), Name)) : null;
         }
-        catch (NotebookFormatException)
+        catch (Exception e) when (e is NotebookFormatException or IOException)
         {
             return null;
         }

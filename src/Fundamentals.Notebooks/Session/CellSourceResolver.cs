@@ -1,4 +1,7 @@
+using System.Text;
+using Fundamentals.Notebooks.Documents;
 using Microsoft.CodeAnalysis;
+using Microsoft.CodeAnalysis.Text;
 
 namespace Fundamentals.Notebooks.Session;
 
@@ -7,4 +10,8 @@ internal sealed class CellSourceResolver(string workingDirectory) : SourceFileRe
 {
     public override string? NormalizePath(string path, string? baseFilePath) =>
         Path.IsPathRooted(path) ? base.NormalizePath(path, baseFilePath) : path;
+
+    // The compiler's own reader would guess at a file that isn't valid Unicode.
+    public override SourceText ReadText(string resolvedPath) =>
+        SourceText.From(InputFile.ReadText(resolvedPath), Encoding.UTF8);
 }

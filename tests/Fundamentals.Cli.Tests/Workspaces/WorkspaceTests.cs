@@ -214,6 +214,23 @@ public sealed class WorkspaceTests : IDisposable
         Assert.Equal("Ann\n", _folder.Read("mine/newer.md"));
     }
 
+    [Theory]
+    [InlineData("utf-8")]
+    [InlineData("utf-16")]
+    public void Update_FilesSavedWithAByteOrderMark_AreStillCurrent(string encoding)
+    {
+        var notebook = JsonNode.Parse(NotebookText.Of(NotebookText.Markdown("Zoë")))!;
+        notebook["metadata"]!["course"] = new JsonObject { ["edition"] = "1" };
+        (string Name, string Text)[] files =
+            [("a.ipynb", notebook.ToJsonString()), ("edited.ipynb", notebook.ToJsonString()), ("setup.csx", "// Zoë")];
+        Update(files);
+        notebook["cells"]![0]!["source"] = "my notes";
+        foreach (var (name, text) in files.Append(("edited.ipynb", notebook.ToJsonString())))
+            File.WriteAllText(_folder[$"mine/{name}"], text, Encoding.GetEncoding(encoding));
+
+        Assert.Equal(["  Kept your work in: edited.ipynb."], Update(files)[1..]);
+    }
+
     [Fact]
     public void Update_FoldersThatLeftTheCourse_RemovesOnlyThoseWithNothingOfTheLearners()
     {

@@ -15,6 +15,28 @@ public sealed class InputFileTests : IDisposable
         Assert.True(InputFile.HasContent(_folder["a"]));
     }
 
+    [Theory]
+    [InlineData("utf-16")]
+    [InlineData("utf-16BE")]
+    [InlineData("utf-32")]
+    public void ReadText_MarkOfAnotherEncoding_IsFollowed(string encoding)
+    {
+        File.WriteAllText(_folder["a"], "Müller", System.Text.Encoding.GetEncoding(encoding));
+
+        Assert.Equal("Müller", InputFile.ReadText(_folder["a"]));
+    }
+
+    [Theory]
+    [InlineData("610A4DFC6C", "not valid UTF-8, because line 2 contains 0xFC")]
+    [InlineData("EFBBBF4DFC6C", "not valid UTF-8, because line 1 contains 0xFC")]
+    [InlineData("FFFE610000D86100", "not valid UTF-16")]
+    public void ReadText_InvalidBytes_AreAnErrorThatNamesTheCause(string bytes, string cause)
+    {
+        File.WriteAllBytes(_folder["a"], Convert.FromHexString(bytes));
+
+        Assert.Contains(cause, Assert.Throws<IOException>(() => InputFile.ReadText(_folder["a"])).Message);
+    }
+
     [Fact]
     public void ReadText_TooLarge_IsAnErrorThatSaysHowMuchIsRead()
     {

@@ -142,6 +142,18 @@ public sealed class DirectiveTests : IDisposable
         Assert.Contains($"Down in {Path.Combine(_folder.Path, "down.csx")}, line 2", string.Concat(error.Traceback), StringComparison.Ordinal);
     }
 
+    [Theory]
+    [InlineData("#load")]
+    [InlineData("#!import")]
+    public async Task Directive_ScriptThatIsNotUnicode_SaysSo(string directive)
+    {
+        File.WriteAllText(_folder["ansi.csx"], "var name = \"Müller\";", System.Text.Encoding.Latin1);
+
+        var error = await _session.ErrorAsync($"{directive} \"ansi.csx\"");
+
+        Assert.Contains("ansi.csx' is not valid UTF-8", error.Message, StringComparison.Ordinal);
+    }
+
     [Fact]
     public async Task Load_MissingFile_NamesItAndTheLine()
     {
