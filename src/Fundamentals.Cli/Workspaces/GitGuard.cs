@@ -1,4 +1,5 @@
 using System.Text;
+using Fundamentals.Cli.Commands;
 using Fundamentals.Cli.Running;
 using Fundamentals.Notebooks.Documents;
 
@@ -10,6 +11,8 @@ namespace Fundamentals.Cli.Workspaces;
 /// </summary>
 internal static class GitGuard
 {
+    private const string Wildcards = @"*?[\";
+
     private const string Config = """
         # This empty repository keeps "git clean" from deleting your work, here or from the clone around it.
         # To put your work under version control, run "git init" in the workspace's folder.
@@ -25,8 +28,9 @@ internal static class GitGuard
     {
         var repository = Path.Combine(root, ".git");
         var isLinkedRepository = File.Exists(repository);
-        if (isLinkedRepository || !IsInsideClone(root))
+        if (isLinkedRepository || CloneAround(root) is not { } clone)
             return;
+        Exclude(root, clone);
 
         // Git takes any folder with these three entries for a repository. Some tools don't copy empty folders.
         Directory.CreateDirectory(Path.Combine(repository, "objects"));
@@ -35,8 +39,24 @@ internal static class GitGuard
         WriteIfMissing(Path.Combine(repository, "HEAD"), "ref: refs/heads/main\n");
     }
 
-    private static bool IsInsideClone(string folder) =>
-        Path.GetDirectoryName(folder) is { } parent && (new Repository(parent).IsCheckout || IsInsideClone(parent));
+    private static string? CloneAround(string folder) => Path.GetDirectoryName(folder) switch
+    {
+        null => null,
+        var parent => new Repository(parent).IsCheckout ? parent : CloneAround(parent),
+    };
+
+    // "git add -A" fails on a nested repository without a commit, and .gitignore has only the default workspace.
+    private static void Exclude(string root, string clone)
+    {
+        var name = Path.GetRelativePath(clone, root).Replace(Path.DirectorySeparatorChar, '/');
+        if (name == InitCommand.DefaultFolderName || !Directory.Exists(Path.Combine(clone, ".git")))
+            return;
+        var list = Path.Combine(Directory.CreateDirectory(Path.Combine(clone, ".git", "info")).FullName, "exclude");
+        var escaped = name.Select(letter => Wildcards.Contains(letter) ? $@"\{letter}" : $"{letter}");
+        var pattern = $"/{string.Concat(escaped)}/";
+        if (!File.Exists(list) || !File.ReadLines(list).Contains(pattern))
+            File.AppendAllText(list, $"\n{pattern}\n");
+    }
 
     private static void WriteIfMissing(string path, string text)
     {

@@ -123,7 +123,10 @@ internal static class WorkspaceContents
     {
         try
         {
-            return NotebookDocument.Load(path);
+            var notebook = NotebookDocument.Load(path);
+            return Scaffolding.MissingIn(notebook).FirstOrDefault() is { } script
+                ? throw new UserException($"{path} imports {script}, which is missing. Restore it, then run init again.")
+                : notebook;
         }
         catch (NotebookFormatException e)
         {

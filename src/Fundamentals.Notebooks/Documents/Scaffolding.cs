@@ -4,7 +4,7 @@ namespace Fundamentals.Notebooks.Documents;
 
 /// <summary>
 /// A chapter's long drawing and wiring code. GitHub's preview folds nothing, so the repository keeps that code in a
-/// script, which a cell imports on its last line. The book and a workspace get it inside the folded cell, so that a
+/// script, which a cell imports. The book and a workspace get it inside the folded cell, so that a
 /// reader can edit it, and a kept chapter never meets the script of a later release.
 /// </summary>
 public static partial class Scaffolding
@@ -31,19 +31,25 @@ public static partial class Scaffolding
         return notebook.WithCells(notebook.Cells.Select(cell => Inline(cell, folder)));
     }
 
-    private static Cell Inline(Cell cell, string folder)
+    /// <summary>Lists the scripts that a loaded notebook still imports, because they don't exist.</summary>
+    internal static IEnumerable<string> MissingIn(NotebookDocument notebook) =>
+        from cell in notebook.Cells
+        where cell.Kind == CellKind.Code
+        from import in Import().Matches(cell.Source)
+        select import.Groups["file"].Value;
+
+    private static Cell Inline(Cell cell, string folder) => cell.Kind == CellKind.Code && Import().IsMatch(cell.Source)
+        ? cell.WithSource(Import().Replace(cell.Source, import => CodeOf(import, folder)))
+        : cell;
+
+    private static string CodeOf(Match import, string folder)
     {
-        if (cell.Kind != CellKind.Code || Import().Match(cell.Source) is not { Success: true } import)
-            return cell;
         var script = Path.Combine(folder, import.Groups["file"].Value);
-        if (!File.Exists(script))
-            return cell;
-        var code = InputFile.ReadText(script).ReplaceLineEndings("\n").TrimEnd();
-        return cell.WithSource(cell.Source[..import.Index] + code);
+        return File.Exists(script) ? InputFile.ReadText(script).ReplaceLineEndings("\n").TrimEnd() : import.Value;
     }
 
     [GeneratedRegex(
-        $"""^#!import "(?<file>{FolderName}/\d\d-[a-z-]+\.csx)"\z""",
+        $"""^#!import "(?<file>{FolderName}/\d\d-[a-z-]+\.csx)"[ \t\r]*$""",
         RegexOptions.Multiline | RegexOptions.ExplicitCapture | RegexOptions.NonBacktracking)]
     private static partial Regex Import();
 }

@@ -25,6 +25,23 @@ public sealed class GitGuardTests : IDisposable
         Assert.Equal(typedIn != ".", _clone.Has("artifacts/Course.dll"));
     }
 
+    [Theory]
+    [InlineData("workshop")]
+    [InlineData("team/#1 [Zoë]")]
+    public async Task GitAdd_WithAWorkspaceOfAnotherName_AddsOnlyTheClonesFiles(string workspace)
+    {
+        await CreateCloneAsync();
+        _clone.Write("new.md", "a change");
+        Update(workspace);
+        var excluded = _clone.Read(".git/info/exclude");
+        Update(workspace);
+
+        await GitAsync(".", "add", "-A");
+
+        Assert.Equal(".gitignore\nFundamentals.sln\nnew.md", (await GitAsync(".", "ls-files")).Trim());
+        Assert.Equal(excluded, _clone.Read(".git/info/exclude"));
+    }
+
     [Fact]
     public async Task GitInit_InAProtectedWorkspace_GivesARepositoryThatUpdatesLeaveAlone()
     {

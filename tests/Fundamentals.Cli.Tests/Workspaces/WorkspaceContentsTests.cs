@@ -43,6 +43,14 @@ public sealed class WorkspaceContentsTests : IDisposable
     }
 
     [Fact]
+    public void Of_ChapterWhoseScaffoldingIsMissing_NamesTheScript()
+    {
+        _folder.Write("notebooks/00.ipynb", Of(Code("#!import \"scaffolding/00-shop.csx\"")));
+
+        Assert.Contains("scaffolding/00-shop.csx", Assert.Throws<UserException>(() => Text("00.ipynb")).Message);
+    }
+
+    [Fact]
     public void Of_FoldedCell_KeepsItsOutputUnlessThatAnswersAPrediction()
     {
         JsonObject[] folded = [Executed(), Executed()];

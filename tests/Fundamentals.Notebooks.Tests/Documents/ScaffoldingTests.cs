@@ -21,6 +21,17 @@ public sealed class ScaffoldingTests : IDisposable
     }
 
     [Theory]
+    [InlineData("\n", "\n")]
+    [InlineData(" \r\nvar two = 2;", "\nvar two = 2;")]
+    public void Load_LineAfterTheImport_FollowsTheScript(string typed, string kept)
+    {
+        _folder.Write("scaffolding/01-shop.csx", "var one = 1;\n");
+        _folder.Write("a.ipynb", NotebookText.Of(NotebookText.Code(Cell + typed)));
+
+        Assert.Equal($"// Draws.\nvar one = 1;{kept}", NotebookDocument.Load(_folder["a.ipynb"]).Cells[0].Source);
+    }
+
+    [Theory]
     [InlineData("#!import \"scaffolding/02-missing.csx\"")]
     [InlineData("#!import \"scaffolding/../01-shop.csx\"")]
     public void Load_AnyOtherImport_StaysAsItIs(string code)
