@@ -73,7 +73,7 @@ internal sealed record Font(int Size, bool IsBold = false)
         return WidthOf(text) <= width ? text : $"{Prefix(text, width - WidthOf("…")).TrimEnd()}…";
     }
 
-    /// <summary>Shortens a name to a width, but keeps the part that tells it from others that would look alike.</summary>
+    /// <summary>Shortens a name to a width, but keeps the part that tells it from similar ones.</summary>
     public string FitName(string name, double width, IEnumerable<string> others)
     {
         var cut = Fit(name, width);

@@ -11,7 +11,7 @@ internal static partial class TypedGuess
     /// <summary>Says whether two texts differ only in case, spaces and a final period or exclamation mark.</summary>
     public static bool IsSame(string first, string second) => Normalize(first) == Normalize(second);
 
-    /// <summary>Reads "about 5,000 ms". Returns null for anything but a single number, in the unit or in none.</summary>
+    /// <summary>Reads "about 5,000 ms". Returns null for anything but one number, in the unit or in none.</summary>
     public static double? NumberIn(string text, string? unit)
     {
         var match = Number().Match(text.Trim().ToLowerInvariant());

@@ -125,7 +125,7 @@ internal static class WorkspaceContents
         {
             var notebook = NotebookDocument.Load(path);
             return Scaffolding.MissingIn(notebook).FirstOrDefault() is { } script
-                ? throw new UserException($"{path} imports {script}, which is missing. Restore it, then run init again.")
+                ? throw new UserException($"{path} imports {script}, which is missing. Restore it and run init again.")
                 : notebook;
         }
         catch (NotebookFormatException e)

@@ -91,7 +91,8 @@ public sealed class TeamReportTests : IDisposable
     [Fact]
     public void Predictions_TwoCellsThatAskTheSame_DoNotShareAGuess()
     {
-        _cells.Add(Code("again", """{"guesses":["once","twice"],"answer":{"question":"How often?","choice":"once"}}"""));
+        _cells.Add(
+            Code("again", """{"guesses":["once","twice"],"answer":{"question":"How often?","choice":"once"}}"""));
         _exports.AddBook("Ann", cells: [Guess("paid", "How often? twice")]);
 
         Assert.Empty(Section("Predictions"));
@@ -166,7 +167,8 @@ public sealed class TeamReportTests : IDisposable
         var team = Team.Read(_exports.Folder.Path, TestContext.Current.CancellationToken);
         using var output = new StringWriter { NewLine = "\n" };
         new TeamReport(team, [lesson]) { ListsAll = listsAll }.WriteTo(output);
-        var lines = output.ToString().Split('\n').SkipWhile(line => !line.StartsWith(heading, StringComparison.Ordinal));
+        var lines = output.ToString().Split('\n')
+            .SkipWhile(line => !line.StartsWith(heading, StringComparison.Ordinal));
         return [.. lines.Skip(1).TakeWhile(line => line != "").Select(line => line.Trim())];
     }
 }

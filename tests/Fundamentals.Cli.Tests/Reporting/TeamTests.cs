@@ -113,7 +113,8 @@ public sealed class TeamTests : IDisposable
     public void Read_KeptCopiesSubfoldersAndDatedPages_BelongToTheirNotebook()
     {
         const string Answers = """
-            {"version":1,"notebooks":{"payout.ipynb":{"a":{"guess":"later"}},"payout-mine.ipynb":{"a":{"guess":"first"}}}}
+            {"version":1,"notebooks":{"payout.ipynb":{"a":{"guess":"later"}},
+            "payout-mine.ipynb":{"a":{"guess":"first"}}}}
             """;
         _exports.AddEditor("Ann", ("team/.answers.json", Answers));
         _exports.AddBook("Bob", cells: [Exports.Guess("a", "old", page: "releases/payout-2027-01-02.html")]);

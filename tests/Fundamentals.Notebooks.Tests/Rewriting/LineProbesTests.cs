@@ -33,7 +33,7 @@ public sealed class LineProbesTests : IDisposable
     [InlineData("if (true) return;", "1 if (true) | =True | 1 return;")]
     [InlineData("for (var i = 0; i < 9; i++) i++;", "1 for (var i = 0; i < 9; i++)")]
     [InlineData("""all: foreach (var c in "ab") break all;""", """1 foreach (var c in "ab") | c=a | 1 break all;""")]
-    [InlineData("""all: foreach (var c in "a") continue all;""", """1 foreach (var c in "a") | c=a | 1 continue all;""")]
+    [InlineData("""up: foreach (var c in "a") continue up;""", """1 foreach (var c in "a") | c=a | 1 continue up;""")]
     [InlineData("all: switch (No) { default: break all; }", "1 switch (No) | 1 default: | 1 break all;")]
     [InlineData("all: while (!No) { G(1); break all; }", "1 while (!No) | 1 G(1); | 1 break all;")]
     [InlineData("dynamic d = null;", "1 dynamic d = null; | d=")]

@@ -89,7 +89,8 @@ public sealed partial class ClockJsonTests
     [Theory]
     [InlineData(typeof(LamportClock), """{"Timestamp":{"Counter":1,"Node":"a"}}""")]
     [InlineData(typeof(DottedVersionVector), """{"Dot":{"Node":"a","Counter":2},"Context":{"a":1}}""")]
-    [InlineData(typeof(Siblings<int>), """{"Context":{"a":1},"Versions":[{"Dot":{"Node":"a","Counter":1},"Value":7}]}""")]
+    [InlineData(
+        typeof(Siblings<int>), """{"Context":{"a":1},"Versions":[{"Dot":{"Node":"a","Counter":1},"Value":7}]}""")]
     [InlineData(
         typeof(HybridLogicalClock),
         """{"MaxOffset":"00:00:01","Timestamp":{"Physical":"1970-01-01T00:00:00+00:00","Logical":0,"Node":"a"}}""")]
