@@ -127,7 +127,10 @@ export interface TextState {
   explanation?: ExplanationState | undefined;
   /** The options that were tried, by the question's revision. */
   picks: Record<string, number[]>;
-  help?: { html: string; minutes?: number };
+  /** It follows a prediction in a lesson, whose text has no fold of its own. */
+  needsAnswerFold?: boolean;
+  /** A lesson's exercise has no `html`, because its hints and solution are in the text. */
+  help?: { html: string | undefined; minutes?: number };
 }
 
 /** The extension to the same renderer: the keys of the cells of an explanation that has just been opened. */
@@ -138,6 +141,8 @@ export interface OpenExplanation {
 /** The extension to the same renderer: the IDs of all the outputs that belong to closed explanations. */
 export interface HideOutputs {
   hidden: string[];
+  /** Those that a lesson was saved with, and that answer an open prediction. */
+  unanswered: string[];
 }
 
 /** That renderer to the extension: it's in a new frame, which knows nothing about the notebook yet. */

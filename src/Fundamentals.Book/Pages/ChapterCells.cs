@@ -73,7 +73,7 @@ internal sealed class ChapterCells(bool foldsAnswers = true)
             _isAsked = false;
         }
 
-        _html.Append(cell.Help?.ToHtml());
+        _html.Append(cell.Help);
         if (endsExercise)
             EndSection();
     }

@@ -1,6 +1,7 @@
 using System.Collections.Immutable;
 using System.Globalization;
 using Fundamentals.Book.Episodes;
+using Fundamentals.Book.Lessons;
 using Fundamentals.Notebooks.Display;
 using Fundamentals.Notebooks.Documents;
 
@@ -18,7 +19,9 @@ internal sealed record RenderedPage(string Html, IReadOnlyDictionary<string, str
 /// <param name="run">The notebook with its outputs, and how its run ended.</param>
 internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun run)
 {
-    private readonly NotebookDocument _document = PreviewNote.RemoveFrom(run.Document);
+    private readonly NotebookDocument _document =
+        WorkspaceFolds.RemoveFromQuestions(PreviewNote.RemoveFrom(run.Document));
+
     private readonly PageNavigation _navigation = new(plan);
 
     public async Task<RenderedPage> RenderAsync(CodeHighlighter highlighter, RenderCache cache)
@@ -34,6 +37,7 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
         var outputs = new OutputHtml(Sanitize, text => markdown.Render(text));
         var chapterHelp = new ChapterHelp(plan, page);
         var help = await chapterHelp.FindAsync(_document, highlighter);
+        var own = LessonExercise.In(_document);
         List<string> problems = [.. chapterHelp.Problems];
         foreach (var (source, file) in chapterHelp.Sources)
             links.Sources[source] = file;
@@ -46,7 +50,7 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
                 cells.EndAnswers();
             cells.Explain(Explanation.At(_document, index));
             if (cell.Kind == CellKind.Markdown)
-                cells.AddText(markdown.RenderParts(cell.Source, cell), host);
+                cells.AddText(markdown.RenderParts(TextOf(cell, index), cell), host);
             else if (cell.Kind == CellKind.Code && !string.IsNullOrWhiteSpace(cell.Source))
                 cells.AddCode(Rendered(cell, index) with { Host = host }, endsExercise: cell.HasTag(ChapterHelp.ExerciseTag));
         }
@@ -78,6 +82,9 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
 
         string Sanitize(string html) => cache.GetOrAdd(["sanitize", html], () => SafeHtml.Of(html));
 
+        string TextOf(Cell cell, int index) =>
+            own.Any(exercise => exercise.TextIndex == index) ? LessonExercise.WithoutHelp(cell.Source) : cell.Source;
+
         CodeCell Rendered(Cell cell, int index) => new(
             CodeCell.KeyOf(cell, index),
             cell.ExecutionCount,
@@ -90,7 +97,9 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
             Answer = AnswerOf(cell, problems),
             Purpose = CodeCell.PurposeOf(cell.Source),
             HasFailed = cell.Outputs.Any(output => output is ErrorOutput),
-            Help = help.GetValueOrDefault(index),
+            Help = own.FirstOrDefault(exercise => exercise.CheckIndex == index) is { } exercise
+                ? ExerciseHelp.HtmlOf(exercise, text => markdown.Render(text))
+                : help.GetValueOrDefault(index)?.ToHtml(),
         };
     }
 

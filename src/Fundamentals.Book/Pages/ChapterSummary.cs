@@ -1,5 +1,6 @@
 using System.Globalization;
 using System.Text.RegularExpressions;
+using Fundamentals.Book.Lessons;
 using Fundamentals.Notebooks.Documents;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
@@ -46,6 +47,7 @@ internal sealed partial record ChapterSummary(string Title, string Lead, int Min
         var paragraphs = blocks.OfType<ParagraphBlock>()
             .Where(paragraph => paragraph.Inline?.FirstChild is not HtmlInline { Tag: "<span class=\"editor-only\">" })
             .Select(paragraph => MarkdownHtml.PlainText(paragraph.Inline)).ToArray();
+        var own = LessonExercise.In(document);
         return new ChapterSummary(
             title ?? Path.GetFileNameWithoutExtension(document.Path),
             paragraphs.FirstOrDefault(text => text.Length > 0) ?? string.Empty,
@@ -54,7 +56,8 @@ internal sealed partial record ChapterSummary(string Title, string Lead, int Min
             paragraphs.Select(StatedIn).FirstOrDefault(times => times is not null))
         {
             ExerciseIds = string.Join(' ', blocks.OfType<HeadingBlock>()
-                .Select(heading => ExerciseTitle.Parse(MarkdownHtml.PlainText(heading.Inline))?.Id).OfType<string>()),
+                .Select(heading => ExerciseTitle.Parse(MarkdownHtml.PlainText(heading.Inline), own)?.Id)
+                .OfType<string>()),
             OptionalIds = string.Join(' ', GoingDeeper.ExercisesIn(document)),
         };
     }

@@ -39,8 +39,8 @@ internal sealed record CodeCell(string Key, int? Number, string Code, bool IsHid
     /// <summary>Gets a value indicating whether it failed, in which case its code is never hidden.</summary>
     public bool HasFailed { get; init; }
 
-    /// <summary>Gets the hints and solution that follow the cell, or null if it isn't an exercise.</summary>
-    public ExerciseHelp? Help { get; init; }
+    /// <summary>Gets the HTML of the hints and solution that follow the cell, or null if it has none.</summary>
+    public string? Help { get; init; }
 
     /// <summary>Gets its host note and time estimate.</summary>
     public HostData? Host { get; init; }

@@ -1,3 +1,4 @@
+using Fundamentals.Book.Lessons;
 using Fundamentals.Exercises;
 
 namespace Fundamentals.Book.Pages;
@@ -14,25 +15,41 @@ internal sealed record ExerciseHelp(Exercise Exercise, string? Code = null, stri
     private string Name =>
         IsStage ? $"stage {Exercise.Id[ExerciseTitle.StagePrefix.Length..]}" : $"“{Html.Escape(Exercise.Title)}”";
 
+    /// <summary>Renders the help of a lesson's exercise. Returns null if it has none.</summary>
+    /// <param name="exercise">The exercise.</param>
+    /// <param name="render">Turns its Markdown into safe HTML.</param>
+    public static string? HtmlOf(LessonExercise exercise, Func<string, string> render)
+    {
+        if (exercise is { Hints: [], Solution: null })
+            return null;
+        var hints = exercise.Hints.Select((hint, index) =>
+            $"<div class=\"hint lesson-hint\" hidden>{HintLabel(index + 1, exercise.Hints.Count)}{render(hint)}</div>\n");
+        var solution = exercise.Solution is null ? null : render(exercise.Solution);
+        return Wrap($"“{Html.Escape(exercise.Title)}”", hints, solution);
+    }
+
     /// <summary>Renders it.</summary>
     public string ToHtml()
     {
-        var label = $"Help with {Name}";
         var hints = Enumerable.Range(1, Hint.Levels).Select(level => HintHtml(Exercise.Hint(level)));
-        return $"""
-            <div class="exercise-help" role="group" aria-label="{label}">
-            {string.Concat(hints)}{(Code is null ? string.Empty : SolutionHtml())}</div>
-
-            """;
+        var solution = Code is null ? null : $"<div class=\"code\"><pre><code>{Code}</code></pre></div>\n{Explanation}";
+        return Wrap(Name, hints, solution);
     }
 
-    private static string HintHtml(Hint hint) =>
-        $"<p class=\"hint\" hidden><strong>Hint {hint.Level} of {Hint.Levels}</strong> {Html.Escape(hint.Text)}</p>\n";
+    private static string Wrap(string name, IEnumerable<string> hints, string? solution) => $"""
+        <div class="exercise-help" role="group" aria-label="Help with {name}">
+        {string.Concat(hints)}{(solution is null ? string.Empty : SolutionHtml(name, solution))}</div>
 
-    private string SolutionHtml() => $"""
-        <div class="solution" role="group" aria-label="Solution to {Name}" hidden>
-        <div class="code"><pre><code>{Code}</code></pre></div>
-        {Explanation}</div>
+        """;
+
+    private static string HintLabel(int level, int count) => $"<strong>Hint {level} of {count}</strong>";
+
+    private static string HintHtml(Hint hint) =>
+        $"<p class=\"hint\" hidden>{HintLabel(hint.Level, Hint.Levels)} {Html.Escape(hint.Text)}</p>\n";
+
+    private static string SolutionHtml(string name, string solution) => $"""
+        <div class="solution" role="group" aria-label="Solution to {name}" hidden>
+        {solution}</div>
 
         """;
 }

@@ -1,4 +1,5 @@
 using System.Text.RegularExpressions;
+using Fundamentals.Book.Lessons;
 using Fundamentals.Exercises;
 
 namespace Fundamentals.Book.Pages;
@@ -29,6 +30,12 @@ internal sealed partial record ExerciseTitle(string Id, string Text)
         var prefix = match.Groups["stage"].Success ? StagePrefix : string.Empty;
         return new ExerciseTitle(prefix + match.Groups["id"].Value, capitalized);
     }
+
+    /// <summary>Splits a heading of a notebook that may have exercises of its own, which outrank the course's.</summary>
+    public static ExerciseTitle? Parse(string heading, IReadOnlyList<LessonExercise> own) =>
+        own.FirstOrDefault(exercise => exercise.Heading == heading) is { } found
+            ? new(found.Id, found.Title)
+            : Parse(heading);
 
     /// <summary>Gets the anchor that a named exercise or solution has with its number, or null for other headings.</summary>
     public static string? NumberedAnchor(PageRole role, string heading)

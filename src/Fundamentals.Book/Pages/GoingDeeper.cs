@@ -1,3 +1,4 @@
+using Fundamentals.Book.Lessons;
 using Fundamentals.Notebooks.Documents;
 using Markdig.Syntax;
 
@@ -26,7 +27,8 @@ internal static class GoingDeeper
             .Select(heading => (heading.Level, Text: MarkdownHtml.PlainText(heading.Inline)));
         var section = headings.SkipWhile(heading => !StartsAt(heading.Level, MarkdownHtml.SlugOf(heading.Text)))
             .Skip(1).TakeWhile(heading => heading.Level > Level);
-        return [.. section.Select(heading => ExerciseTitle.Parse(heading.Text)?.Id).OfType<string>()];
+        var own = LessonExercise.In(notebook);
+        return [.. section.Select(heading => ExerciseTitle.Parse(heading.Text, own)?.Id).OfType<string>()];
     }
 
     /// <summary>Renders the start of a subsection's fold, and returns the part's remaining HTML with it.</summary>

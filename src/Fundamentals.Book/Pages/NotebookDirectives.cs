@@ -35,7 +35,7 @@ internal static partial class NotebookDirectives
     {
         foreach (var match in Import().Matches(code).Concat(Load().Matches(code)))
         {
-            var path = Path.GetFullPath(match.Groups["file"].Value, folder);
+            var path = SetupScript.Resolve(Path.GetFullPath(match.Groups["file"].Value, folder), folder);
             if (!seen.Add(path) || !File.Exists(path) || !InputFile.HasContent(path))
                 continue;
             var imported = InputFile.ReadText(path);

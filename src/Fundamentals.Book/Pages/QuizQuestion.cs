@@ -29,7 +29,7 @@ internal sealed partial record QuizQuestion(string Key, IReadOnlyList<string> Op
     public static QuizQuestion? Mark(Cell cell, MarkdownDocument document, out string? problem)
     {
         problem = null;
-        var hasKey = cell.Id?.StartsWith(KeyPrefix, StringComparison.Ordinal) == true;
+        var hasKey = HasKey(cell);
         var hasOptions = document.OfType<ListBlock>().Any(list => list.Any(item => LeadOf(item) == "A."));
         if (!hasKey && !(hasOptions && document.Any(IsStem)))
             return null;
@@ -44,6 +44,9 @@ internal sealed partial record QuizQuestion(string Key, IReadOnlyList<string> Op
         explanations.GetAttributes().AddClass("explanations");
         return new QuizQuestion(cell.Id!, [.. options.Select(TextOf)], explanations.ToList().FindIndex(IsRight));
     }
+
+    /// <summary>Says whether a cell has the ID of a question.</summary>
+    public static bool HasKey(Cell cell) => cell.Id?.StartsWith(KeyPrefix, StringComparison.Ordinal) == true;
 
     /// <summary>Says whether a block is the first paragraph of a question.</summary>
     public static bool IsStem(Block block) => block is ParagraphBlock && Stem().IsMatch(LeadOf(block));

@@ -1,6 +1,7 @@
 using System.Text.Json;
 using System.Text.Json.Serialization;
 using System.Text.RegularExpressions;
+using Fundamentals.Book.Lessons;
 using Fundamentals.Notebooks.Documents;
 using Markdig.Syntax;
 
@@ -46,9 +47,10 @@ internal sealed partial record WorkData(
         var sections = SectionsOf(notebook, headings).ToList();
         var cells = notebook.Cells.Index().Where(entry => entry.Item.Kind == CellKind.Code).ToList();
         var optional = GoingDeeper.ExercisesIn(notebook);
+        var own = LessonExercise.In(notebook);
         var exercises =
             from section in sections
-            let title = ExerciseTitle.Parse(section.Title)
+            let title = ExerciseTitle.Parse(section.Title, own)
             let check = cells.Find(cell => cell.Index > section.CellIndex && cell.Item.HasTag("exercise"))
             where title is not null && check.Item is not null
             let key = CodeCell.KeyOf(check.Item, check.Index)

@@ -19,7 +19,8 @@ internal sealed partial record ChapterRecap(IReadOnlyList<ReviewQuestion> Questi
 
     public static ChapterRecap Of(NotebookDocument chapter)
     {
-        var cells = chapter.Cells.Where(cell => cell.Kind == CellKind.Markdown).ToList();
+        var cells = WorkspaceFolds.RemoveFromQuestions(chapter).Cells
+            .Where(cell => cell.Kind == CellKind.Markdown).ToList();
         var questions =
             from cell in cells.TakeWhile(cell => !StartsGoingDeeper(cell))
             where QuizQuestion.Mark(cell, MarkdownHtml.Parse(cell.Source), out _) is not null

@@ -42,6 +42,8 @@ internal static class CommandLine
         ServeCommand.CreateBuild(),
         RunCommand.Create(),
         VerifyCommand.Create(),
+        NewLessonCommand.Create(),
+        PublishLessonCommand.Create(),
         ExecuteCommand.Create(),
         CheckCommand.Create(),
         InitCommand.Create(),

@@ -2,7 +2,9 @@ using System.CommandLine;
 using System.Diagnostics;
 using System.Text.Json;
 using System.Threading.Channels;
+using Fundamentals.Book.Lessons;
 using Fundamentals.Cli.Executing;
+using Fundamentals.Cli.Lessons;
 using Fundamentals.Cli.Recording;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Workspaces;
@@ -41,16 +43,19 @@ internal static class ExecuteCommand
             var order = JsonSerializer.Deserialize<WorkerOrder>(line)!;
             Environment.SetEnvironmentVariable(ProgressFile.FolderVariable, Path.GetDirectoryName(order.Result));
             var moves = new MoveRecorder();
+            var notebook = NotebookDocument.Load(order.Notebook);
+            var trial = new LessonTrial(notebook);
             var options = new NotebookRunOptions
             {
                 Progress = progress => output.WriteLine(ProgressLine.Of(progress)),
                 RecordsMutations = order.RecordsMutations,
                 PrefersFile = IsWorkspaceLibrary,
-                AfterCell = order.RecordsMoves ? moves.RecordAsync : null,
+                AfterCell = Lesson.Is(notebook) ? trial.TryAsync : order.RecordsMoves ? moves.RecordAsync : null,
             };
-            var run = await NotebookRunner.RunAsync(NotebookDocument.Load(order.Notebook), options, cancellationToken);
+            var run = await NotebookRunner.RunAsync(notebook, options, cancellationToken);
             run.Document.Save(order.Result);
             await File.WriteAllTextAsync(order.Moves, JsonSerializer.Serialize(moves.Recordings), cancellationToken);
+            await File.WriteAllTextAsync(order.Problems, JsonSerializer.Serialize(trial.Problems), cancellationToken);
             var failure = run.Failure?.Describe(DisplayPath.Of(order.Notebook, folder));
             var lastLine = WorkerOrder.EndMark + JsonSerializer.Serialize(failure);
             await output.WriteLineAsync(lastLine, CancellationToken.None);

@@ -1,4 +1,5 @@
 using System.CommandLine;
+using System.CommandLine.Parsing;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Serving;
 
@@ -17,11 +18,7 @@ internal static class ServeCommand
             HelpName = "PORT",
             DefaultValueFactory = _ => DefaultPort,
         };
-        port.Validators.Add(result =>
-        {
-            if (result.GetValueOrDefault<int>() is < 1 or > ushort.MaxValue)
-                result.AddError($"--port must be from 1 to {ushort.MaxValue}.");
-        });
+        port.Validators.Add(result => RequirePort(result, result.GetValueOrDefault<int>()));
         var command = new DescribedCommand("serve", "Serves the book on localhost, with cells that run in the browser.")
         {
             Details = "Pages show the saved outputs until you run a cell. Press Ctrl-C to stop the server.",
@@ -35,6 +32,13 @@ internal static class ServeCommand
             return await ServeAsync(server, readBook(arguments), cancellationToken);
         });
         return command;
+    }
+
+    /// <summary>Rejects a value of <c>--port</c> that no port has.</summary>
+    public static void RequirePort(OptionResult result, int? port)
+    {
+        if (port is < 1 or > ushort.MaxValue)
+            result.AddError($"--port must be from 1 to {ushort.MaxValue}.");
     }
 
     /// <summary>Creates the hidden verb that <see cref="BuildProcess"/> runs.</summary>

@@ -1,4 +1,5 @@
 using System.Text;
+using Fundamentals.Book.Lessons;
 using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Workspaces;
 using Fundamentals.Notebooks.Dependencies;
@@ -67,9 +68,10 @@ internal sealed record CourseOutline(
         {
             var headings = Texts(notebook).SelectMany(Headings).ToList();
             var optional = GoingDeeper.ExercisesIn(notebook);
+            var own = LessonExercise.In(notebook);
             var exercises =
                 from heading in headings
-                let title = ExerciseTitle.Parse(heading)
+                let title = ExerciseTitle.Parse(heading, own)
                 where title is not null
                 let isOptional = optional.Contains(title.Id)
                 let label = heading.StartsWith(ExerciseTitle.Prefix, StringComparison.Ordinal) ? title.Text : heading

@@ -1,3 +1,4 @@
+using Fundamentals.Cli.Lessons;
 using Fundamentals.Notebooks.Documents;
 
 namespace Fundamentals.Cli.Executing;
@@ -13,4 +14,7 @@ internal sealed record Execution(
 {
     /// <summary>Gets the recorded moves of its games by their cells' IDs, or null unless it's a chapter.</summary>
     public IReadOnlyDictionary<string, string>? Recordings { get; init; }
+
+    /// <summary>Gets what went wrong when its rounds and solutions were tried, if it's a lesson.</summary>
+    public IReadOnlyList<LessonProblem> LessonProblems { get; init; } = [];
 }

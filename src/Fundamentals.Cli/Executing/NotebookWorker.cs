@@ -3,6 +3,7 @@ using System.Globalization;
 using System.Text.Json;
 using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Commands;
+using Fundamentals.Cli.Lessons;
 using Fundamentals.Cli.Running;
 using Fundamentals.Notebooks.Documents;
 
@@ -44,9 +45,11 @@ internal sealed class NotebookWorker(string folder, Predicate<NotebookDocument>?
             return new Execution(name, document, Executed: null, failure, Stopwatch.GetElapsedTime(started));
         var executed = NotebookDocument.Parse(await File.ReadAllTextAsync(result, cancellationToken), document.Path);
         var moves = await File.ReadAllTextAsync(order.Moves, cancellationToken);
+        var problems = await File.ReadAllTextAsync(order.Problems, cancellationToken);
         return new Execution(name, document, executed, Failure: null, Stopwatch.GetElapsedTime(started))
         {
             Recordings = order.RecordsMoves ? JsonSerializer.Deserialize<Dictionary<string, string>>(moves) : null,
+            LessonProblems = JsonSerializer.Deserialize<List<LessonProblem>>(problems)!,
         };
     }
 
@@ -113,6 +116,9 @@ internal sealed record WorkerOrder(string Notebook, string Result, bool RecordsM
 {
     /// <summary>Gets the full path of the file to write the recordings to, by their cells' IDs.</summary>
     public string Moves => $"{Result}.moves";
+
+    /// <summary>Gets the full path of the file to write the problems of a <see cref="LessonTrial"/> to.</summary>
+    public string Problems => $"{Result}.problems";
 
     /// <summary>How the line begins in which the process says that the notebook has ended; why it failed follows as JSON, or null.</summary>
     public const string EndMark = "ended: ";

@@ -14,8 +14,11 @@ internal static class LikelyMoves
 
     /// <summary>Lists the moves that Reset and Show me make.</summary>
     public static IEnumerable<Dictionary<string, string>> AtStart(JsonObject state) => ControlBundle.NeedsClicks(state)
-        ? [Attack([]), Attack([], wantsAnswer: true)]
+        ? [Attack([]), ShowMe()]
         : [[], SettingOf(state)];
+
+    /// <summary>Gets the move that asks an attack for a winning run.</summary>
+    public static Dictionary<string, string> ShowMe() => Attack([], wantsAnswer: true);
 
     /// <summary>Lists the moves that are one click or one control away from a result.</summary>
     public static IEnumerable<Dictionary<string, string>> After(JsonObject state) =>

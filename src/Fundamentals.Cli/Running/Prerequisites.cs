@@ -82,6 +82,8 @@ internal static class Prerequisites
         }
 
         private static IEnumerable<(string Line, string Path)> Files(Regex directive, string code, string baseFolder) =>
-            directive.Matches(code).Select(match => (match.Value.Trim(), Path.GetFullPath(match.Groups["file"].Value, baseFolder)));
+            from match in directive.Matches(code)
+            let path = Path.GetFullPath(match.Groups["file"].Value, baseFolder)
+            select (match.Value.Trim(), SetupScript.Resolve(path, baseFolder));
     }
 }

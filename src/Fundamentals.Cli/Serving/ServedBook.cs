@@ -14,6 +14,9 @@ internal sealed class ServedBook(string currentFolder, string[] notebooks, strin
     private readonly Repository? _course =
         Repository.DefaultFor(currentFolder) switch { { IsWorkspace: true } => Repository.Own, var found => found };
 
+    /// <summary>Gets whether the notebooks run first, as for <c>publish</c>. Default: pages show the saved outputs.</summary>
+    public bool Executes { get; init; }
+
     /// <summary>Gets the command-line arguments that ask for this book.</summary>
     public IEnumerable<string> Arguments =>
     [
@@ -61,12 +64,12 @@ internal sealed class ServedBook(string currentFolder, string[] notebooks, strin
         using var progress = new BuildProgress(log, engineBuild, TimeProvider.System);
         var run = new BookRun(currentFolder, progress, TextWriter.Null, error)
         {
-            Executes = false,
+            Executes = Executes,
             Course = _course,
             Engine = EngineFolder,
             EngineBuild = engineBuild,
             // Any other build takes seconds, so readers wait for the finished book.
-            OnWritten = engineBuild is null ? null : file => log.WriteLine(BuildProcess.LineFor(file)),
+            OnWritten = engineBuild is null || Executes ? null : file => log.WriteLine(BuildProcess.LineFor(file)),
             Cache = cache?.ReadRendered() ?? new(),
             EarlierPages = cache?.ReadPages() ?? [],
         };

@@ -23,6 +23,8 @@ internal static class Verification
     {
         if (execution.Failure is { } failure)
             return [new Finding(execution.Name, "when rerun", failure)];
+        if (LessonVerification.AppliesTo(execution.Document))
+            return [.. LessonVerification.Of(execution)];
         if (WorkspaceVerification.AppliesTo(execution.Document))
             return [.. OfCells(execution, (saved, now, _) => WorkspaceVerification.FirstDifference(saved, now))];
         var committed = Numbered(execution.Document);
@@ -35,6 +37,7 @@ internal static class Verification
         findings.AddRange(OfCells(execution, (saved, now, number) =>
             CountProblem(saved, number) ?? LostNarration.In(now) ?? OutputComparison.FirstDifference(saved, now)));
         findings.AddRange(OfRecordings(execution));
+        findings.AddRange(LessonVerification.Of(execution));
         return findings;
     }
 

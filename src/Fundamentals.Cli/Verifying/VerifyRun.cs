@@ -39,14 +39,17 @@ internal sealed class VerifyRun(string folder, IRunReport report, TextWriter out
             if (execution.Executed is { } executed && kept.TryGetValue(execution.Document.Path, out var place))
                 OwnFile.Write(Keep, place, executed.ToJson());
             var found = Verification.Of(execution);
-            var note = found.Count == 0 ? passed : Plural.Count(found.Count, "problem");
+            var isLesson = LessonVerification.AppliesTo(execution.Document);
+            var note = found.Count == 0 ? (isLesson ? "plays" : passed) : Plural.Count(found.Count, "problem");
             report.Finished(execution.Name, found.Count == 0, execution.Duration, note);
             return Task.FromResult(found);
         }, cancellationToken);
-        foreach (var line in findings.SelectMany(Told))
+        foreach (var line in findings.Zip(selection.Documents, Told).SelectMany(lines => lines))
             await error.WriteLineAsync(TerminalText.Lines(line), CancellationToken.None);
         var differing = findings.Count(found => found.Count > 0);
-        var summary = Summarize(Plural.Count(findings.Count, "notebook"), differing, inWorkspace);
+        var summary = selection.Documents.All(LessonVerification.AppliesTo)
+            ? LessonVerification.Summarize(findings.Count, differing)
+            : Summarize(Plural.Count(findings.Count, "notebook"), differing, inWorkspace);
         await output.WriteLineAsync(summary, CancellationToken.None);
         return differing == 0 ? ExitCodes.Success : ExitCodes.Differs;
     }
@@ -77,8 +80,9 @@ internal sealed class VerifyRun(string folder, IRunReport report, TextWriter out
         return places;
     }
 
-    // What comes after the first is often its consequence.
-    private static IEnumerable<string> Told(IReadOnlyList<Finding> findings) => findings.Count <= 1
+    // A difference after the first is often its consequence, but a lesson's problems are independent.
+    private static IEnumerable<string> Told(IReadOnlyList<Finding> findings, NotebookDocument document) =>
+        findings.Count <= 1 || LessonVerification.AppliesTo(document)
         ? findings.Select(finding => finding.ToString())
         : [findings[0].ToString(), $"    and {findings.Count - 1} more: {string.Join("; ", findings.Skip(1).Select(finding => finding.Place))}"];
 }

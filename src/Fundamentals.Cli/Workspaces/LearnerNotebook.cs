@@ -17,11 +17,6 @@ namespace Fundamentals.Cli.Workspaces;
 /// </summary>
 internal sealed class LearnerNotebook
 {
-    // VS Code ignores the notebook format's own ways to collapse a cell. Markdown in HTML needs the blank lines.
-    private const string FoldStart = "<details>\n<summary>Run the cell above, then open the explanation</summary>\n\n";
-    private const string ExplanationStart = $"<details class=\"explanation\">\n<summary>{Explanation.Label}</summary>\n\n";
-    private const string FoldEnd = "\n\n</details>";
-
     /// <summary>The book and the extension hide this. See also SETUP_NOTE in FrontEnd/vscode/renderers/text.ts.</summary>
     public const string SetupNote = "<span class=\"editor-only\">**Using VS Code?** This notebook needs the course's "
         + "extension. Open your clone's folder, install its recommended extension *Start the course*, and press Run All. "
@@ -64,7 +59,7 @@ internal sealed class LearnerNotebook
         var marked = cell.WithMetadata("explains", explanation.Game);
         return cell.Kind == CellKind.Code
             ? marked.WithMetadata("jupyter", new JsonObject { ["source_hidden"] = true, ["outputs_hidden"] = true })
-            : marked.WithSource(ExplanationStart + cell.Source + FoldEnd);
+            : marked.WithSource(WorkspaceFolds.ExplanationStart + cell.Source + WorkspaceFolds.End);
     }
 
     private static string HashOf(List<Cell> cells)
@@ -97,6 +92,8 @@ internal sealed class LearnerNotebook
         var answer = _isInAnswer ? markdown[..end].TrimEnd() : "";
         if (breaks.Count > 0)
             (_hasAsked, _isInAnswer) = (Prompts.Asks(breaks[^1]), false);
-        return answer.Length == 0 ? markdown : $"{FoldStart}{answer}{FoldEnd}\n\n{markdown[end..]}".TrimEnd();
+        return answer.Length == 0
+            ? markdown
+            : $"{WorkspaceFolds.AnswerStart}{answer}{WorkspaceFolds.End}\n\n{markdown[end..]}".TrimEnd();
     }
 }

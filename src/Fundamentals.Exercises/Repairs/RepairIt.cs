@@ -39,6 +39,9 @@ internal sealed class RepairIt<TDesign>(string id, string title, string nudge, s
     /// <summary>Gets what plans more such schedules from a design's own runs of the story, or null.</summary>
     public Func<Func<FaultSchedule, Shoppers>, IEnumerable<FaultSchedule>>? PlanFaults { get; init; }
 
+    /// <summary>Gets the kinds of fault that the search leaves out.</summary>
+    public IReadOnlyCollection<FaultKind> Without { get; init; } = [];
+
     /// <summary>Gets a harder goal that a success reports on, or null.</summary>
     public SecondGoal? SecondGoal { get; init; }
 

@@ -102,7 +102,7 @@ internal sealed partial record CellPart(string Path, string Code, string? Direct
 
         void Import(string word, string written, int line)
         {
-            var file = fullPath(written, path);
+            var file = SetupScript.Resolve(fullPath(written, path), folder: fullPath(".", path));
             if (!File.Exists(file))
                 throw new CellDirectiveException(path, line, $"{word} \"{written}\": there is no file {file}.");
             if (!file.EndsWith(".ipynb", StringComparison.OrdinalIgnoreCase))

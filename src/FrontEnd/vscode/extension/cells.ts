@@ -27,6 +27,8 @@ interface FileMetadata {
   /** Written by `init`. `original` is the notebook's path within a new workspace, and `edition` its version. */
   course?: { version?: number; original?: string; edition?: string };
   mutations?: unknown;
+  /** Comes from the template for lessons. */
+  lesson?: { version?: number };
 }
 
 export const metadataOf = (notebook: vscode.NotebookDocument): FileMetadata =>
@@ -36,6 +38,12 @@ export function isOurs(notebook: vscode.NotebookDocument): boolean {
   const { kernelspec, course } = metadataOf(notebook);
   const wasRunInPolyglot = course !== undefined && kernelspec?.name === POLYGLOT_KERNEL_NAME;
   return notebook.uri.scheme === "file" && (kernelspec?.name === KERNEL_NAME || wasRunInPolyglot);
+}
+
+/** Tells whether a notebook is a lesson as its author wrote it, rather than one that `init` has prepared. */
+export function isOwnLesson(notebook: vscode.NotebookDocument): boolean {
+  const { lesson, course } = metadataOf(notebook);
+  return lesson !== undefined && course === undefined;
 }
 
 /** Tells whether a file is one of the clone's notebooks, where the starter leads to the reader's own copy instead. */

@@ -7,6 +7,7 @@ import type { Course, Entry, Round } from "../contract";
 import { PLAY_COMMAND } from "./book";
 import { ASK_NEW_VERSION_COMMAND, hasNewVersion, NEW_VERSION_COMMAND, newVersionOf } from "./earlier-version";
 import { keptVersionsOf } from "./kept-versions";
+import { LessonList } from "./lesson-list";
 import { findGoingDeeper, onDidRead, openAt, resume } from "./opening";
 import { type OwnCopy, switchTo } from "./own-copy";
 import { progressOf, watchProgress } from "./progress";
@@ -20,6 +21,7 @@ import { askAboutNewVersion, openExercise, openNewVersion, openRound } from "./u
 import { courseOf, fileOf, findWorkspace } from "./workspace";
 
 const ROUND_COMMAND = "fundamentals.openRound";
+const LESSONS_ID = "lessons";
 
 /** VS Code remembers by its ID whether a row is expanded. */
 type Row = { id: string; entry: Entry } | { item: vscode.TreeItem };
@@ -29,6 +31,7 @@ export function addCourseView(
 ): vscode.Disposable {
   const changed = new vscode.EventEmitter<void>();
   const { outline, route, tour } = courseOf(context);
+  const lessons = new LessonList(() => changed.fire());
   const reading = new Reading(context.workspaceState, {
     entries: route,
     tour,
@@ -52,15 +55,21 @@ export function addCourseView(
   void vscode.commands.executeCommand("setContext", "fundamentals.hasWorkspace", findWorkspace() !== undefined);
 
   return vscode.Disposable.from(
+    lessons,
     vscode.window.registerTreeDataProvider<Row>("fundamentals.course", {
       onDidChangeTreeData: changed.event,
       getChildren: (row) => row && "entry" in row
         ? [...roundRows(row.entry), ...rowsOf(row.entry.children, row.id), ...versionRows(row.entry, context)]
-        : [...ownCopy.elsewhere ? [rowToOwnCopy()] : shortcuts(reading), ...rowsOf(outline, "")],
+        : [
+          ...ownCopy.elsewhere ? [rowToOwnCopy()] : shortcuts(reading),
+          ...rowsOf(lessons.groups, LESSONS_ID),
+          ...rowsOf(outline, ""),
+        ],
       getTreeItem: (row) => {
         if ("item" in row) return row.item;
         const isGroup = row.entry.path === null;
-        const item = isGroup ? groupItem(row.entry, startsExpanded(row.entry)) : itemOf(row.entry, reading);
+        const isExpanded = row.id.startsWith(LESSONS_ID) || startsExpanded(row.entry);
+        const item = isGroup ? groupItem(row.entry, isExpanded) : itemOf(row.entry, reading);
         if (row.entry.path === tour.path) item.description = "the tour, about an hour";
         item.id = row.id;
         return item;

@@ -3,6 +3,7 @@ import * as vscode from "vscode";
 import type { ExplanationState, HideOutputs } from "../contract";
 import type { CellAnswer } from "./answers";
 import { codeCells, idOf, isCode, markersOf, rangeOf } from "./cells";
+import { gameExplainedBy } from "./lesson-answers";
 import { isError } from "./outputs";
 
 type Answers = Record<string, CellAnswer>;
@@ -14,24 +15,24 @@ const FOLDING_TAGS = ["hide-input", "output-first"];
 export const explanationKey = (game: string): string => `explanation:${game}`;
 
 export const explanationOf = (notebook: vscode.NotebookDocument, game: string): vscode.NotebookCell[] =>
-  notebook.getCells().filter((cell) => markersOf(cell).explains === game);
+  notebook.getCells().filter((cell) => gameExplainedBy(cell) === game);
 
 export function explanationStateOf(text: vscode.NotebookCell, answers: Answers): ExplanationState | undefined {
-  const game = markersOf(text).explains;
+  const game = gameExplainedBy(text);
   if (game === undefined) return undefined;
   if (!isClosed(text, answers)) return "open";
   const textAbove = text.notebook.getCells().slice(0, text.index).findLast((cell) => !isCode(cell));
-  return textAbove && markersOf(textAbove).explains === game ? "hidden" : "offered";
+  return textAbove && gameExplainedBy(textAbove) === game ? "hidden" : "offered";
 }
 
 export function isClosed(cell: vscode.NotebookCell, answers: Answers): boolean {
-  const game = markersOf(cell).explains;
+  const game = gameExplainedBy(cell);
   return game !== undefined && answers[explanationKey(game)] === undefined;
 }
 
 /** VS Code can't hide a code cell, so an explanation's code starts folded. This unfolds that of the open ones. */
 export async function showExplainingCode(notebook: vscode.NotebookDocument, answers: Answers): Promise<void> {
-  const open = codeCells(notebook).filter((cell) => markersOf(cell).explains !== undefined && !isClosed(cell, answers));
+  const open = codeCells(notebook).filter((cell) => gameExplainedBy(cell) !== undefined && !isClosed(cell, answers));
   const ranges = open.filter((cell) => !staysFolded(cell)).map(rangeOf);
   if (ranges.length === 0) return;
   await vscode.commands.executeCommand("notebook.cell.expandCellInput", { ranges, document: notebook.uri });
@@ -39,12 +40,17 @@ export async function showExplainingCode(notebook: vscode.NotebookDocument, answ
 
 /**
  * Has the notebook's frames hide the outputs of its closed explanations. VS Code's commands can't, because those that
- * collapse and expand an output act on the selected cell, whichever one they're given.
+ * collapse and expand an output act on the selected cell, whichever one they're given. So do the results that a lesson's
+ * author has saved for the `unanswered` predictions.
  */
-export function hideClosedOutputs(notebook: vscode.NotebookDocument, answers: Answers): void {
-  const outputs = codeCells(notebook).filter((cell) => isClosed(cell, answers)).flatMap((cell) => cell.outputs);
+export function hideClosedOutputs(
+  notebook: vscode.NotebookDocument, answers: Answers, unanswered: vscode.NotebookCell[],
+): void {
   // The error of a cell that another one needs refers the reader to it.
-  const message: HideOutputs = { hidden: outputs.filter((output) => !isError(output)).map(idOf) };
+  const resultsOf = (cells: vscode.NotebookCell[]): string[] =>
+    cells.flatMap((cell) => cell.outputs).filter((output) => !isError(output)).map(idOf);
+  const closed = codeCells(notebook).filter((cell) => isClosed(cell, answers));
+  const message: HideOutputs = { hidden: resultsOf(closed), unanswered: resultsOf(unanswered) };
   const channel = vscode.notebooks.createRendererMessaging("fundamentals.text");
   const editors = vscode.window.visibleNotebookEditors.filter((editor) => editor.notebook === notebook);
   for (const editor of editors) void channel.postMessage(message, editor);

@@ -11,6 +11,8 @@ import { addExport, resumeFromExport } from "./export";
 import { addFixes } from "./fixes";
 import { addKeyboardAccess } from "./keyboard";
 import { addLanguageFeatures } from "./language";
+import { addCellSetup } from "./lesson-cells";
+import { addNewLesson } from "./new-lesson";
 import { addNewNotebook } from "./new-notebook";
 import { showOpeners } from "./opener";
 import { prepareNotebooks } from "./opening";
@@ -50,6 +52,8 @@ export function activate(context: vscode.ExtensionContext): void {
     addBookCommands(context),
     addExport(context),
     addNewNotebook(context),
+    addNewLesson(context),
+    addCellSetup(),
     addStepping(),
     showOpeners(),
     prepareNotebooks(context, controller.id),

@@ -7,6 +7,8 @@ import type { Course, Entry } from "../contract";
 import { ANSWERS_FILE } from "./answers";
 import { findWorkspace, readJson } from "./workspace";
 
+const PROGRESS_FILE = ".progress.json";
+
 /** Counts an exercise, or a notebook's exercises apart from the optional ones. */
 export function progressOf(entry: Entry): { solved: number; count: number; isTicked: boolean } {
   const counted = [entry, ...entry.children.filter(({ isOptional }) => !isOptional)];
@@ -22,10 +24,17 @@ export function progressOf(entry: Entry): { solved: number; count: number; isTic
 export function watchProgress({ outline }: Course, onChange: () => void): Disposable[] {
   const workspace = findWorkspace();
   if (workspace === undefined) return [];
-  return [join(workspace, ANSWERS_FILE), ...new Set(outline.flatMap(progressFilesOf))].map((file) => {
-    watchFile(file, { interval: 500, persistent: false }, onChange);
-    return { dispose: () => unwatchFile(file, onChange) };
-  });
+  return [join(workspace, ANSWERS_FILE), ...new Set(outline.flatMap(progressFilesOf))]
+    .map((file) => poll(file, onChange));
+}
+
+/** Polls the ticks of the lessons in a folder. */
+export const watchTicksIn = (folder: string, onChange: () => void): Disposable[] =>
+  [ANSWERS_FILE, PROGRESS_FILE].map((name) => poll(join(folder, name), onChange));
+
+function poll(file: string, onChange: () => void): Disposable {
+  watchFile(file, { interval: 500, persistent: false }, onChange);
+  return { dispose: () => unwatchFile(file, onChange) };
 }
 
 function progressFilesOf({ exercise, path, children }: Entry): string[] {
@@ -33,7 +42,7 @@ function progressFilesOf({ exercise, path, children }: Entry): string[] {
 }
 
 function progressFileBeside(notebook: string): string {
-  return join(findWorkspace() ?? "", dirname(notebook), ".progress.json");
+  return join(findWorkspace() ?? "", dirname(notebook), PROGRESS_FILE);
 }
 
 // A check reports a damaged file when it tries to save to it.

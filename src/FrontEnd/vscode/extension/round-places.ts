@@ -1,7 +1,8 @@
 // Says where in an open notebook a round starts, for the Course view and for Next round.
 import type * as vscode from "vscode";
-import { headingsOf, isCode, keyOf } from "./cells";
+import { headingsOf, isCode, isOwnLesson, keyOf, textOf } from "./cells";
 import { type CellRole, gameAfter, startOfRound } from "./games";
+import { startsGame } from "./lesson-files";
 import { isGamePanel } from "./outputs";
 import { originalOf } from "./workspace";
 
@@ -30,6 +31,7 @@ function rolesIn(context: vscode.ExtensionContext, notebook: vscode.NotebookDocu
   const published = originalOf(context, notebook)?.cells.filter(({ isGame }) => isGame).map(({ key }) => key) ?? [];
   return notebook.getCells().map((cell) => {
     if (!isCode(cell)) return headingsOf(cell).length > 0 ? "heading" : "text";
-    return published.includes(keyOf(cell)) || cell.outputs.some(isGamePanel) ? "game" : "code";
+    const isKnownGame = isOwnLesson(notebook) ? startsGame(textOf(cell)) : published.includes(keyOf(cell));
+    return isKnownGame || cell.outputs.some(isGamePanel) ? "game" : "code";
   });
 }

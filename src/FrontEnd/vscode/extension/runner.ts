@@ -8,6 +8,7 @@ import { showActivity } from "./activity";
 import type { Node } from "./dependencies";
 import { explainEarlierVersion } from "./earlier-version";
 import { Stopped } from "./engine";
+import { noteRequest } from "./lesson-answers";
 import { explainMissingSetup } from "./new-notebook";
 import { asRunOn, currentRunOf, isOutdated } from "./on-top";
 import { CellOutputs, errorOutput, type OutputMessage } from "./outputs";
@@ -54,6 +55,7 @@ export class Runner {
 
   run(cells: vscode.NotebookCell[]): Promise<void> {
     this.session.claimEngine();
+    noteRequest(cells);
     for (const cell of cells.filter((each) => !this.#executions.has(each))) {
       this.#executions.set(cell, this.controller.createNotebookCellExecution(cell));
       this.#waiting.push(cell);

@@ -3,15 +3,16 @@ import * as vscode from "vscode";
 import { keyOfGuess, toSaved } from "../../shared/verdict";
 import type { FrameStarted, OpenExplanation, Prediction, TextRequest, TextState } from "../contract";
 import { type CellAnswer, moveAnswers, readAnswers, saveAnswer } from "./answers";
-import { hasResult, headingsOf, idOf, isCode, isOurs, keyOf, markersOf, textOf } from "./cells";
+import { codeCells, headingsOf, idOf, isCode, isOurs, isOwnLesson, keyOf, markersOf, textOf } from "./cells";
 import {
   explanationKey, explanationOf, explanationStateOf, hideClosedOutputs, isClosed, showExplainingCode,
 } from "./explanations";
+import { asksForPrediction, gameExplainedBy, hasReadersResult, predictionAnsweredBy } from "./lesson-answers";
+import { exerciseIn } from "./lesson-files";
 import { openAt } from "./opening";
 import { runWithoutScrolling } from "./verdicts";
 import { courseOf } from "./workspace";
 
-const PREDICT = /^\*\*Predict\.\*\*/m;
 const warned = new Set<string>();
 /** The experiments whose verdict has to wait for their result. */
 const running = new WeakSet<vscode.NotebookCell>();
@@ -35,7 +36,7 @@ export function answerTextCells(context: vscode.ExtensionContext): vscode.Dispos
 
     switch (request.type) {
       case "load": return send(cell);
-      case "explain": return openExplanation(editor, markersOf(cell).explains!);
+      case "explain": return openExplanation(editor, gameExplainedBy(cell)!);
       case "link": return follow(notebook, request.href, request.text);
       case "pick": return guarded(() => saveAnswer(notebook.uri.fsPath, request.key, { picks: { [request.revision]: request.picks } }));
       case "guess": return predict(editor, cell, request.guess, send);
@@ -76,21 +77,25 @@ export async function openExplanation(editor: vscode.NotebookEditor, game: strin
   const message: OpenExplanation = { explained: cells.map(keyOf) };
   void channel.postMessage(message, editor);
   const answers = { ...saved, [explanationKey(game)]: opened };
-  hideClosedOutputs(notebook, answers);
+  hideClosedOutputs(notebook, answers, unansweredIn(notebook, answers));
   await showExplainingCode(notebook, answers);
 }
 
 /** Keeps the pictures of closed explanations hidden, in each new frame and through each run. */
 export function hideExplainingOutputs(): vscode.Disposable {
   const update = (notebook: vscode.NotebookDocument): void => {
-    if (isOurs(notebook)) hideClosedOutputs(notebook, answersOf(notebook));
+    if (!isOurs(notebook)) return;
+    const answers = answersOf(notebook);
+    hideClosedOutputs(notebook, answers, unansweredIn(notebook, answers));
   };
   return vscode.Disposable.from(
     vscode.notebooks.createRendererMessaging("fundamentals.text").onDidReceiveMessage(({ editor, message }) => {
       if ((message as FrameStarted).type === "started") update(editor.notebook);
     }),
     vscode.workspace.onDidChangeNotebookDocument(({ notebook, contentChanges, cellChanges }) => {
-      const hasNewOutputs = cellChanges.some(({ cell, outputs }) => outputs && markersOf(cell).explains !== undefined);
+      const mayBeHidden = (cell: vscode.NotebookCell): boolean =>
+        isOwnLesson(notebook) || gameExplainedBy(cell) !== undefined;
+      const hasNewOutputs = cellChanges.some(({ cell, outputs }) => outputs && mayBeHidden(cell));
       if (hasNewOutputs || contentChanges.length > 0) update(notebook);
     }),
     vscode.window.onDidChangeVisibleNotebookEditors((editors) => editors.forEach(({ notebook }) => update(notebook))),
@@ -145,6 +150,7 @@ function stateOf(cell: vscode.NotebookCell, answers: Answers, context: vscode.Ex
   const [next, previous] = [experimentAfter(cell), experimentBefore(cell)];
   const state: TextState = { key, picks: answers[key]?.picks ?? {}, isRevealed: followsResult(cell) };
   state.explanation = explanationStateOf(cell, answers);
+  state.needsAnswerFold = predictionAnsweredBy(cell) !== undefined;
   if (next) state.prediction = predictionOf(next);
   const saved = previous && !running.has(previous) && guessFor(previous, answers);
   if (saved) {
@@ -155,7 +161,7 @@ function stateOf(cell: vscode.NotebookCell, answers: Answers, context: vscode.Ex
   const checks = Object.entries(courseOf(context).help);
   for (const code of codeAfter(cell).filter((each) => markersOf(each).tags?.includes("exercise"))) {
     const html = checks.find(([check]) => textOf(code).includes(check))?.[1];
-    if (html) state.help ??= { html, minutes: markersOf(code).minutes };
+    if (html ?? exerciseIn(textOf(code))) state.help ??= { html, minutes: markersOf(code).minutes };
   }
   return state;
 }
@@ -167,7 +173,12 @@ function guessFor(experiment: vscode.NotebookCell, answers: Answers): string | u
   return guesses[keyOfGuess(keyOf(experiment), questions, guesses)];
 }
 
-const asksForPrediction = (cell: vscode.NotebookCell): boolean => !isCode(cell) && PREDICT.test(textOf(cell));
+/** The code cells of a lesson whose saved results would give away a prediction that is still open. */
+const unansweredIn = (notebook: vscode.NotebookDocument, answers: Answers): vscode.NotebookCell[] =>
+  codeCells(notebook).filter((cell) => {
+    const experiment = predictionAnsweredBy(cell);
+    return experiment && !guessFor(experiment, answers) && ![experiment, cell].some(hasReadersResult);
+  });
 
 const endsExplanation = (cell: vscode.NotebookCell): boolean => headingsOf(cell).length > 0 || asksForPrediction(cell);
 
@@ -177,7 +188,7 @@ function followsResult(text: vscode.NotebookCell): boolean {
   const prompt = above.findLast(endsExplanation);
   if (!prompt || !asksForPrediction(prompt)) return false;
   const first = experimentAfter(prompt) ?? prompt;
-  return !running.has(first) && above.slice(first.index).some(hasResult);
+  return !running.has(first) && above.slice(first.index).some(hasReadersResult);
 }
 
 /** The code cells up to the next text. */

@@ -100,6 +100,6 @@ function waitForCell(notebook: vscode.NotebookDocument, findIn: Destination["fin
 }
 
 function findExercise(notebook: vscode.NotebookDocument, { heading, check }: Entry): number | undefined {
-  return findHeading(notebook, [heading!])
+  return findHeading(notebook, heading === null ? [] : [heading])
     ?? codeCells(notebook).find((cell) => check !== null && textOf(cell).includes(check))?.index;
 }

@@ -14,6 +14,7 @@ import type {
 } from "../contract";
 import { hideOutputs } from "./hidden-outputs";
 import { keepAnswersUnspoken, menuOf, press, showShortcut, usesScreenReader } from "./keyboard";
+import { collectHelp, foldAnswer, foldExplanation } from "./lesson-text";
 import { showControls, showOpener, showOutput, showParts, showVerdict } from "./scrolling";
 import { StaleMarks } from "./stale-marks";
 import { loadStyles } from "./styles";
@@ -93,7 +94,7 @@ class CourseText extends HTMLElement {
     if (fold) unfold(fold);
   }
 
-  #setUp({ picks, help }: TextState, sheet: CSSStyleSheet): void {
+  #setUp({ picks, help, explanation, needsAnswerFold }: TextState, sheet: CSSStyleSheet): void {
     this.#isSetUp = true;
     // Each Markdown cell has its own shadow root, where VS Code has already put its colors for code.
     const root = this.getRootNode() as ShadowRoot;
@@ -101,14 +102,19 @@ class CourseText extends HTMLElement {
     for (const lead of this.querySelectorAll("p > strong:first-child")) {
       if (Object.hasOwn(PROMPTS, lead.textContent)) lead.parentElement!.className = PROMPTS[lead.textContent]!;
     }
-    if (help) {
-      this.insertAdjacentHTML("beforeend", help.html);
-      addHelpButtons(this.lastElementChild!, help.minutes);
-    }
+    if (help) this.#addHelp(help);
     if (this.key.startsWith("q-")) this.#addQuestion(picks);
+    if (needsAnswerFold) foldAnswer(this);
+    if (explanation) foldExplanation(this);
     this.addEventListener("click", (event) => this.#follow(event));
     // A double click would open the cell's source, which has the answers. Enter still does.
     if (help ?? this.querySelector(".predict, .options")) this.addEventListener("dblclick", (event) => event.stopPropagation());
+  }
+
+  #addHelp({ html, minutes }: NonNullable<TextState["help"]>): void {
+    if (html) this.insertAdjacentHTML("beforeend", html);
+    const help = html ? this.lastElementChild : collectHelp(this);
+    if (help) addHelpButtons(help, minutes);
   }
 
   #addQuestion(picks: TextState["picks"]): void {
@@ -203,7 +209,7 @@ export const activate: ActivationFunction = async (context) => {
   context.onDidReceiveMessage?.((message: Message) => {
     if ("type" in message) void operate(message);
     else if ("explained" in message) openExplanation(message);
-    else if ("hidden" in message) hideOutputs(message.hidden);
+    else if ("hidden" in message) hideOutputs(message);
     else if ("stale" in message) marks.show(message.stale);
     else if ("controlsOf" in message) void showControls(message.controlsOf);
     else if ("opener" in message) void showOpener(message.opener);
