@@ -22,8 +22,9 @@ internal sealed record ExerciseHelp(Exercise Exercise, string? Code = null, stri
     {
         if (exercise is { Hints: [], Solution: null })
             return null;
+        var count = exercise.Hints.Count;
         var hints = exercise.Hints.Select((hint, index) =>
-            $"<div class=\"hint lesson-hint\" hidden>{HintLabel(index + 1, exercise.Hints.Count)}{render(hint)}</div>\n");
+            $"<div class=\"hint lesson-hint\" hidden>{HintLabel(index + 1, count)}{render(hint)}</div>\n");
         var solution = exercise.Solution is null ? null : render(exercise.Solution);
         return Wrap($"“{Html.Escape(exercise.Title)}”", hints, solution);
     }

@@ -31,7 +31,7 @@ internal sealed partial record ExerciseTitle(string Id, string Text)
         return new ExerciseTitle(prefix + match.Groups["id"].Value, capitalized);
     }
 
-    /// <summary>Splits a heading of a notebook that may have exercises of its own, which outrank the course's.</summary>
+    /// <summary>Splits a heading. A notebook's own exercises outrank the course's.</summary>
     public static ExerciseTitle? Parse(string heading, IReadOnlyList<LessonExercise> own) =>
         own.FirstOrDefault(exercise => exercise.Heading == heading) is { } found
             ? new(found.Id, found.Title)

@@ -3,7 +3,7 @@ using Fundamentals.Notebooks.Documents;
 namespace Fundamentals.Book.Pages;
 
 /// <summary>The HTML with which a workspace's notebooks hide their answers from a reader in an editor.</summary>
-/// <remarks>VS Code ignores the notebook format's own ways to collapse a cell. Markdown needs the blank lines.</remarks>
+/// <remarks>VS Code ignores the format's own ways to collapse a cell. Markdown needs the blank lines.</remarks>
 internal static class WorkspaceFolds
 {
     public const string AnswerStart =

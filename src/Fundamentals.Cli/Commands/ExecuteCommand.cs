@@ -45,12 +45,13 @@ internal static class ExecuteCommand
             var moves = new MoveRecorder();
             var notebook = NotebookDocument.Load(order.Notebook);
             var trial = new LessonTrial(notebook);
+            Func<FinishedCell, CancellationToken, Task>? record = order.RecordsMoves ? moves.RecordAsync : null;
             var options = new NotebookRunOptions
             {
                 Progress = progress => output.WriteLine(ProgressLine.Of(progress)),
                 RecordsMutations = order.RecordsMutations,
                 PrefersFile = IsWorkspaceLibrary,
-                AfterCell = Lesson.Is(notebook) ? trial.TryAsync : order.RecordsMoves ? moves.RecordAsync : null,
+                AfterCell = Lesson.Is(notebook) ? trial.TryAsync : record,
             };
             var run = await NotebookRunner.RunAsync(notebook, options, cancellationToken);
             run.Document.Save(order.Result);

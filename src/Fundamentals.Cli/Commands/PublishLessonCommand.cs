@@ -19,7 +19,7 @@ internal static class PublishLessonCommand
             HelpName = "PORT",
         };
         port.Validators.Add(result => ServeCommand.RequirePort(result, result.GetValueOrDefault<int?>()));
-        var command = new DescribedCommand("publish", "Runs a lesson and writes it as a site whose cells run in the browser.")
+        var command = new DescribedCommand("publish", "Runs a lesson and writes it as a site with runnable cells.")
         {
             Details = "The site has the lesson's page, its slides and any episode. Any static web server can host it.",
             Examples = ["publish double-payout.ipynb --port 5051", "publish double-payout.ipynb --output site"],

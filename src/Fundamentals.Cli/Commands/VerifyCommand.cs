@@ -22,7 +22,7 @@ internal static class VerifyCommand
                 (measurements of this machine), the numbers may differ. In cells tagged "{OutputComparison.VariesTag}" (results from
                 real systems), only the output types must match. The notebooks are not modified.
                 In a workspace, every cell must run, and only the text of the outputs that you have saved is compared.
-                In a lesson of your own, each round must be winnable, and each exercise must fail until its solution is in.
+                In a lesson, each round must be winnable, and each exercise must fail until its solution is in.
                 Exit codes: 0 all outputs match, 1 an output differs or a cell fails, 2 bad input.
                 """,
             Examples = ["verify", "verify notebooks/10-partitioning.ipynb"],

@@ -58,7 +58,7 @@ internal static class LessonText
         { SolutionCode: null } => "the text above it has no solution. "
             + "Add <details><summary>Solution</summary>, a blank line, a ```csharp listing and </details>.",
         { SolutionCode: { } code } when LessonExercise.TitleIn(code) != exercise.Title =>
-            $"the solution must replace the whole cell, so end it with RepairExercise.Check(\"{exercise.Title}\", …).",
+            $"the solution replaces the whole cell, so end it with RepairExercise.Check(\"{exercise.Title}\", …).",
         _ => null,
     };
 }

@@ -109,7 +109,9 @@ internal sealed class LessonTrial(NotebookDocument lesson)
     {
         var texts = outputs.Select(output => ((output as ResultOutput)?.Data ?? (output as DisplayOutput)?.Data)?.Text);
         var verdict = texts.LastOrDefault(text => text?.Contains(": lesson:", StringComparison.Ordinal) == true);
-        return string.Join('\n', (verdict ?? "Nothing, because its result isn't shown.").Split('\n').Take(VerdictLines));
+        return verdict is null
+            ? "Nothing. Make the check the cell's last line."
+            : string.Join('\n', verdict.Split('\n').Take(VerdictLines));
     }
 
     private void Add(int cell, string? problem)

@@ -14,7 +14,7 @@ internal sealed class ServedBook(string currentFolder, string[] notebooks, strin
     private readonly Repository? _course =
         Repository.DefaultFor(currentFolder) switch { { IsWorkspace: true } => Repository.Own, var found => found };
 
-    /// <summary>Gets whether the notebooks run first, as for <c>publish</c>. Default: pages show the saved outputs.</summary>
+    /// <summary>Gets whether the notebooks run first, as for <c>publish</c>. Default: false.</summary>
     public bool Executes { get; init; }
 
     /// <summary>Gets the command-line arguments that ask for this book.</summary>

@@ -8,7 +8,7 @@ namespace Fundamentals.Cli.Verifying;
 /// <summary>Tells a lesson's author what a learner would trip over.</summary>
 internal static class LessonVerification
 {
-    /// <summary>Tells whether this is a notebook's only check. An author's saved outputs are no part of a lesson.</summary>
+    /// <summary>Tells whether this is a notebook's only check, because an author's saved outputs may differ.</summary>
     public static bool AppliesTo(NotebookDocument document) =>
         Lesson.Is(document) && !document.Metadata.ContainsKey("course") && WorkspaceVerification.AppliesTo(document);
 

@@ -24,7 +24,7 @@ public sealed partial class BookTests(WrittenBook book) : IDisposable
         var pages = await book.PagesAsync();
         var expected = Book.Notebooks.Concat(Book.Labs).Select(row => row.Data)
             .Concat(["extras/plot-your-own-experiment.ipynb", "extras/rebuild-an-outage.ipynb"])
-            .Append("extras/state-machines.ipynb")
+            .Concat(["extras/state-machines.ipynb", "extras/lock-lost-in-a-failover.ipynb"])
             .Select(name => Path.ChangeExtension(name, ".html"));
         Assert.Equal(
             expected.Concat(["index.html", "review.html", "takeaways.html"]).Order(StringComparer.Ordinal),

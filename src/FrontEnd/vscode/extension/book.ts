@@ -97,7 +97,8 @@ async function waitFor(terminal: vscode.Terminal, address: string, command: stri
   while (!await isServed(address)) {
     if (terminal.exitStatus) {
       const message = `The book's server has stopped. To see why, run \`${command}\` in this window's terminal.`;
-      if (terminal.exitStatus.reason !== vscode.TerminalExitReason.Extension) void vscode.window.showErrorMessage(message);
+      const wasReplaced = terminal.exitStatus.reason === vscode.TerminalExitReason.Extension;
+      if (!wasReplaced) void vscode.window.showErrorMessage(message);
       return false;
     }
     await setTimeout(500);

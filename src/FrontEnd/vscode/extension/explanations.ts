@@ -40,8 +40,8 @@ export async function showExplainingCode(notebook: vscode.NotebookDocument, answ
 
 /**
  * Has the notebook's frames hide the outputs of its closed explanations. VS Code's commands can't, because those that
- * collapse and expand an output act on the selected cell, whichever one they're given. So do the results that a lesson's
- * author has saved for the `unanswered` predictions.
+ * collapse and expand an output act on the selected cell, whichever one they're given.
+ * @param unanswered The cells of a lesson whose saved results would give a prediction away, which are hidden too.
  */
 export function hideClosedOutputs(
   notebook: vscode.NotebookDocument, answers: Answers, unanswered: vscode.NotebookCell[],

@@ -1,6 +1,7 @@
 // Set Up This Cell: asks an author for a cell's markers, so that nobody has to edit its metadata as JSON.
+import { randomUUID } from "node:crypto";
 import * as vscode from "vscode";
-import { isCode, isOurs, markersOf } from "./cells";
+import { isCode, isOurs, keyOf, markersOf } from "./cells";
 
 type Metadata = Record<string, unknown> & { tags?: string[] };
 /** Resolves to undefined if the author cancels. */
@@ -8,12 +9,15 @@ type Change = (metadata: Metadata) => Metadata | Promise<Metadata | undefined>;
 
 const MARKER_TAGS = ["exercise", "explanation", "hide-input"];
 const MARKER_KEYS = ["guesses", "answer", "minutes", "jupyter"];
+/** A question is marked by its cell's ID instead. */
+const QUESTION = "Question: give its options buttons";
 
 const FOR_CODE: Record<string, Change> = {
   "Prediction: set its choices and answer": askForPrediction,
   "Exercise: set its minutes": askForMinutes,
   "Fold its code": (metadata) => ({ ...withTag(metadata, "hide-input"), jupyter: { source_hidden: true } }),
 };
+const FOR_TEXT: Record<string, Change> = { [QUESTION]: (metadata) => metadata };
 const FOR_ALL: Record<string, Change> = {
   "Explanation: hide it until the round is won": (metadata) => withTag(metadata, "explanation"),
   "Make it an ordinary cell": withoutMarkers,
@@ -26,12 +30,14 @@ export function addCellSetup(): vscode.Disposable {
     if (!cell || !isOurs(cell.notebook)) {
       return void vscode.window.showInformationMessage("Select a cell of your lesson first.");
     }
-    const changes = { ...isCode(cell) ? FOR_CODE : {}, ...FOR_ALL };
+    const changes = { ...isCode(cell) ? FOR_CODE : FOR_TEXT, ...FOR_ALL };
     const label = await vscode.window.showQuickPick(Object.keys(changes), { placeHolder: "What is this cell for?" });
     const metadata = label && await changes[label]!({ ...markersOf(cell) });
     if (!metadata) return;
+    const id = label === QUESTION && !keyOf(cell).startsWith("q-") ? { id: `q-${randomUUID().slice(0, 8)}` } : {};
+    const change = vscode.NotebookEdit.updateCellMetadata(cell.index, { ...cell.metadata, ...id, metadata });
     const edit = new vscode.WorkspaceEdit();
-    edit.set(cell.notebook.uri, [vscode.NotebookEdit.updateCellMetadata(cell.index, { ...cell.metadata, metadata })]);
+    edit.set(cell.notebook.uri, [change]);
     await vscode.workspace.applyEdit(edit);
     void vscode.window.showInformationMessage("The cell is set up. Save and reopen the lesson to see it as a learner.");
   });
@@ -50,7 +56,8 @@ function ask(prompt: string, value: string, isValid: (text: string) => boolean):
   return vscode.window.showInputBox({ prompt, value, validateInput, ignoreFocusOut: true });
 }
 
-const splitChoices = (text: string): string[] => [...new Set(text.split(";").map((each) => each.trim()).filter(Boolean))];
+const splitChoices = (text: string): string[] =>
+  [...new Set(text.split(";").map((each) => each.trim()).filter(Boolean))];
 
 async function askForPrediction(metadata: Metadata): Promise<Metadata | undefined> {
   const before = metadata as { guesses?: string[]; answer?: { evidence?: string[] } };

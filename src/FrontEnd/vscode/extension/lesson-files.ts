@@ -60,7 +60,8 @@ function entryOf(path: string, { cells, metadata }: StoredNotebook): Entry {
     return check && title ? [{ ...rowOf(title, path), exercise: idOf(title), check }] : [];
   });
   const title = /^# (.+)/m.exec(text)?.[1] ?? path;
-  return { ...rowOf(title, path), rounds: code.flatMap(roundIn), hasEpisode: "episode" in metadata, children: exercises };
+  const rounds = code.flatMap(roundIn);
+  return { ...rowOf(title, path), rounds, hasEpisode: "episode" in metadata, children: exercises };
 }
 
 function roundIn(cell: StoredCell): Round[] {
