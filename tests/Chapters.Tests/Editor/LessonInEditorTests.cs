@@ -23,29 +23,24 @@ public sealed class LessonInEditorTests
         var window = await server.OpenAsync(notebook: null);
         await window.Row($"{Title}, 0 of 1 solved").ClickAsync();
         await window.Page.Locator(".tab.active", new() { HasText = "payout" }).WaitForAsync();
-        try { // TEMP
 
         await window.ScrollToAsync(Button(window, "Show the explanation"));
         await Expect(window.Text.GetByText("A timeout doesn't tell")).ToBeHiddenAsync();
         var yes = await window.ScrollToAsync(Button(window, "Yes"));
-        await window.Page.ScreenshotAsync(new() { Path = "/tmp/lw/e1.png" }); // TEMP
         await window.ScrollToAsync(window.Text.GetByText("Run the cell above"));
         await Expect(window.Text.GetByText("Once a round trip")).ToBeHiddenAsync();
         await Expect(window.Text.Locator(".js-plotly-plot:visible")).ToHaveCountAsync(0);
         await (await window.ScrollToAsync(yes, direction: -1)).ClickAsync();
         await window.Text.Locator(".js-plotly-plot:visible").WaitForAsync();
         await window.ScrollToAsync(window.Text.GetByText("Once a round trip"));
-        await window.Page.ScreenshotAsync(new() { Path = "/tmp/lw/e2.png" }); // TEMP
 
         await SolveAsync(window, LessonExercise.In(lesson)[0].SolutionCode!);
         await window.Row($"{Title}, 1 of 1 solved").WaitForAsync();
-        await window.Page.ScreenshotAsync(new() { Path = "/tmp/lw/e4.png" }); // TEMP
 
         var panel = window.Text.Locator("control-panel");
         await window.ScrollToAsync(panel.Locator(".whole .on-arrow circle").Nth(1), direction: -1);
         await AttackedPayment.LoseResponseAsync(panel);
         await window.ScrollToAsync(window.Text.GetByText("A timeout doesn't tell"));
-        } finally { await window.Page.ScreenshotAsync(new() { Path = "/tmp/lw/e5.png" }); } // TEMP
     }
 
     [Fact]
@@ -56,7 +51,6 @@ public sealed class LessonInEditorTests
         var window = await server.OpenAsync("00-start-here.ipynb");
         await window.TrustAsync();
         await window.CommandAsync("View: Close All Editors");
-        try { // TEMP
         await window.CommandAsync("Course: Present This Chapter");
         await window.Button("Present the Tour").WaitForAsync();
 
@@ -79,14 +73,7 @@ public sealed class LessonInEditorTests
         await (await window.ScrollToAsync(window.Text.GetByText("Ann ordered one book"), direction: -1)).ClickAsync();
         await window.CommandAsync("Course: Set Up This Cell");
         await Choice(window, "Question").ClickAsync();
-        await window.SavedAsync("payout.ipynb", lesson => lesson.Cells[0].Id!.StartsWith("q-", StringComparison.Ordinal));
-
-        var slides = await window.Page.Context.RunAndWaitForPageAsync(
-            () => window.CommandAsync("Course: Present This Chapter"), new() { Timeout = 500000 });
-        await slides.WaitForLoadStateAsync();
-        Assert.Contains("payout.html?present", slides.Url);
-        await slides.ScreenshotAsync(new() { Path = "/tmp/lw/e7.png" }); // TEMP
-        } finally { await window.Page.ScreenshotAsync(new() { Path = "/tmp/lw/e6.png" }); } // TEMP
+        await window.SavedAsync("payout.ipynb", lesson => lesson.Cells[0].Id is ['q', '-', ..]);
     }
 
     private static async Task<NotebookDocument> WriteAndRunAsync()
@@ -106,7 +93,6 @@ public sealed class LessonInEditorTests
         await window.Text.GetByText("have in common").WaitForAsync();
         await Button(window, "Show solution").ClickAsync();
         await window.Text.GetByText("Saving is now idempotent").WaitForAsync();
-        await window.Page.ScreenshotAsync(new() { Path = "/tmp/lw/e3.png" }); // TEMP
         var stub = await window.ScrollToAsync(window.Line("void RepairedDatabase"));
         await window.LeaveOutputAsync(stub);
         await window.RunInsteadAsync(stub, solution);

@@ -1,6 +1,7 @@
 using Chapters.Tests.Controls;
 using Chapters.Tests.Lessons;
 using Chapters.Tests.Pages;
+using Chapters.Tests.Pages.Presenter;
 using Microsoft.Playwright;
 using static Microsoft.Playwright.Assertions;
 
@@ -19,7 +20,8 @@ public sealed class LiveLessonTests(PublishedEngine engine)
         workspace.AddEpisode("team/payout.ipynb");
         var port = Ports.Free();
         var site = $"http://localhost:{port}/";
-        using var server = workspace.Start("publish", "team/payout.ipynb", "--live", engine.Folder, "--port", $"{port}");
+        string[] options = ["--live", engine.Folder, "--port", $"{port}"];
+        using var server = workspace.Start(["publish", "team/payout.ipynb", .. options]);
         await server.SaysAsync("Open:");
         using var playwright = await Playwright.CreateAsync();
         await using var browser = await OfflineBrowser.LaunchAsync(playwright);
@@ -27,23 +29,20 @@ public sealed class LiveLessonTests(PublishedEngine engine)
         await open.OpenAsync($"{site}payout.html", new() { Predicts = true });
         var page = open.Page;
 
-        await page.ScreenshotAsync(new() { Path = "/tmp/lw/b1.png", FullPage = true }); // TEMP
         await Expect(page.GetByText("A timeout doesn't tell")).ToBeHiddenAsync();
         await Expect(page.GetByText("Once a round trip")).ToBeHiddenAsync();
         await AttackedPayment.LoseResponseAsync(page.Locator("[data-key=round] control-panel"));
         await page.GetByText("A timeout doesn't tell").WaitForAsync();
         await SolveAsync(page);
-        await page.ScreenshotAsync(new() { Path = "/tmp/lw/b2.png", FullPage = true }); // TEMP
 
         await open.GoAsync($"{site}index.html");
         await page.Locator(".chapters .done", new() { HasText = "Solved" }).WaitForAsync();
-        await page.ScreenshotAsync(new() { Path = "/tmp/lw/b3.png", FullPage = true }); // TEMP
-        await open.GoAsync($"{site}payout.html?present#exercise-repair-payout");
-        await page.ScreenshotAsync(new() { Path = "/tmp/lw/b4.png" }); // TEMP
-        await page.GetByText("5:00").WaitForAsync(new() { Timeout = 10000 });
+        await open.GoAsync($"{site}payout.html?present");
+        await open.AtAsync("1.0");
+        await open.NextUntilAsync(page.GetByRole(AriaRole.Timer));
+        await page.GetByText("About 5 min").Filter(new() { Visible = true }).First.WaitForAsync();
         await open.GoAsync($"{site}payout.html?play");
-        await page.GetByText("Make the shop retry").First.WaitForAsync(new() { Timeout = 10000 });
-        await page.ScreenshotAsync(new() { Path = "/tmp/lw/b5.png" }); // TEMP
+        await page.GetByText("Make the shop retry").First.WaitForAsync();
         Assert.Empty(open.Problems);
     }
 
@@ -60,6 +59,6 @@ public sealed class LiveLessonTests(PublishedEngine engine)
         await repair.Locator(".cm-content").FillAsync(solution);
         await repair.Locator(".run").ClickAsync();
 
-        await repair.GetByText("✔ Solved").WaitForAsync();
+        await repair.GetByText("✔ Solved", new() { Exact = true }).WaitForAsync();
     }
 }
