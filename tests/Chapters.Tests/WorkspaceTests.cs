@@ -131,16 +131,19 @@ public sealed class WorkspaceTests
         var course = CourseOutline.Of([.. Files.Select(file => new WorkspaceFile(file.Key, file.Value))]);
         var entries = course.Outline.SelectMany(WithDescendants).ToList();
 
+        // The example lesson has its help in its own text.
+        var exercises = entries.FindAll(entry => entry.Exercise is not (null or "lesson:pay-the-batch-once"));
+
         Assert.Equal(["One evening", "The full course"], course.Outline.Take(2).Select(row => row.Title));
         Assert.Equal([12, 6, 2], course.Outline[1].Children.Select(part => part.Children.Count));
-        Assert.Equal([0, 3, 4, 9, 5, 3], course.Outline.Select(group => group.Children.Count));
+        Assert.Equal([0, 3, 4, 9, 5, 4], course.Outline.Select(group => group.Children.Count));
         Assert.Equal(
             RecommendedRouteTests.Route("shop/README.md").Concat(Book.Challenges.Select(row => row.Data)),
             course.Route.Select(stop => stop.Path));
         Assert.Equal(13, course.Route.Single(stop => stop.Path == "shop/README.md").Children.Count);
-        Assert.All(entries.Where(entry => entry.Exercise is not null), entry => Assert.NotNull(entry.Check));
+        Assert.All(exercises, entry => Assert.NotNull(entry.Check));
         Assert.All(entries.Select(entry => entry.Path).OfType<string>(), path => Assert.Contains(path, Files.Keys));
-        Assert.Equal(entries.Select(entry => entry.Exercise).OfType<string>().Distinct().Count(), course.Help.Count);
+        Assert.Equal(exercises.DistinctBy(entry => entry.Exercise).Count(), course.Help.Count);
 
         static IEnumerable<CourseOutline.Entry> WithDescendants(CourseOutline.Entry entry) =>
             entry.Children.SelectMany(WithDescendants).Prepend(entry);

@@ -53,16 +53,16 @@ internal static class PublishLessonCommand
         var exitCode = await site.BuildAsync(stdout, stderr, cancellationToken);
         if (exitCode != ExitCodes.Success)
             return exitCode;
-        await stdout.WriteLineAsync($"Published to {site.Folder}");
+        await stdout.WriteLineAsync($"Published to {site.Folder}", CancellationToken.None);
         if (server is null)
         {
-            await stdout.WriteLineAsync("Copy that folder to a web server, or add --port 5051 to try it here.");
+            await stdout.WriteLineAsync("Host that folder, or add --port 5051 to try it here.", CancellationToken.None);
             return exitCode;
         }
 
         var serving = server.ServeAsync(site.Folder, cancellationToken);
-        await stdout.WriteLineAsync($"Open: {server.Address}");
-        await stdout.WriteLineAsync("Press Ctrl-C to stop the server.");
+        await stdout.WriteLineAsync($"Open: {server.Address}", CancellationToken.None);
+        await stdout.WriteLineAsync("Press Ctrl-C to stop the server.", CancellationToken.None);
         await serving;
         return exitCode;
     }
