@@ -62,17 +62,8 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
 
         var episode = RenderEpisode(markdown, problems);
 
-        // With :has() instead of this class, Chromium restyles the whole chapter after each move of a control.
-        var opensWithGame = _document.Cells.Any(cell => cell.HasTag(CodeCell.OutputFirstTag));
         var body = $"""
-            <div class="layout">
-            {Sidebar.Render(plan, page.File, PageContents.Render(markdown.Headings))}
-            <main id="main">
-            <article{(opensWithGame ? " class=\"opens-with-game\"" : "")}>
-            {Number()}{FailureNotice()}{cells.ToHtml()}</article>
-            {_navigation.Render(page)}
-            </main>
-            </div>
+            {RenderLayout(markdown, cells)}
             {work.ToHtml()}{episode}
             {(plan.Engine is not null ? Notebook() + PageData.Of(plan, page, _document, cache).ToHtml() : "")}
             """;
@@ -101,6 +92,22 @@ internal sealed class ChapterPage(BookPlan plan, PlannedPage page, NotebookRun r
                 ? ExerciseHelp.HtmlOf(exercise, text => markdown.Render(text))
                 : help.GetValueOrDefault(index)?.ToHtml(),
         };
+    }
+
+    private string RenderLayout(MarkdownHtml markdown, ChapterCells cells)
+    {
+        // With :has() instead of this class, Chromium restyles the whole chapter after each move of a control.
+        var opensWithGame = _document.Cells.Any(cell => cell.HasTag(CodeCell.OutputFirstTag));
+        return $"""
+            <div class="layout">
+            {Sidebar.Render(plan, page.File, PageContents.Render(markdown.Headings))}
+            <main id="main">
+            <article{(opensWithGame ? " class=\"opens-with-game\"" : "")}>
+            {Number()}{FailureNotice()}{cells.ToHtml()}</article>
+            {_navigation.Render(page)}
+            </main>
+            </div>
+            """;
     }
 
     private string? RenderEpisode(MarkdownHtml markdown, List<string> problems) =>
