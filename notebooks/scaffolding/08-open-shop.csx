@@ -199,6 +199,8 @@ class Shop(string name, int workers, Latency disk, ulong seed = 1)
     /// <summary>Runs the shop, and records each second.</summary>
     public void RunUntil(TimeSpan end)
     {
+        if (end < 5.Seconds)
+            throw new ArgumentException("Run the shop for at least 5 s, which its pictures need.");
         for (var sample = 1; Sim.Now < end; sample++)
         {
             RunAndRecordFault(1.Seconds / SamplesPerSecond);
