@@ -43,6 +43,39 @@ public sealed class LessonInEditorTests
         await window.ScrollToAsync(window.Text.GetByText("A timeout doesn't tell"));
     }
 
+    [Fact]
+    public async Task NewLesson_SetUpWithoutJson_IsListedAndSavedWithItsMarkers()
+    {
+        await using var server = new CodeServer();
+        await server.InstallAsync();
+        var window = await server.OpenAsync("00-start-here.ipynb");
+        await window.TrustAsync();
+        await window.CommandAsync("View: Close All Editors");
+        await window.CommandAsync("Course: Present This Chapter");
+        await window.Button("Present the Tour").WaitForAsync();
+
+        await window.CommandAsync("Course: New Lesson");
+        await window.AnswerAsync("Name the lesson", "payout");
+        await window.Row($"{Title}, 0 of 1 solved").WaitForAsync();
+        await (await window.ScrollToAsync(window.Line("record Save"))).ClickAsync();
+        await window.CommandAsync("Course: Set Up This Cell");
+        await Choice(window, "Prediction").ClickAsync();
+        await window.AnswerAsync("two or more choices", "Once; Twice");
+        await Choice(window, "Twice").ClickAsync();
+        await window.AnswerAsync("Quote a few words", "orders: 2");
+        await window.Page.GetByText("The cell is set up").First.WaitForAsync();
+
+        var saved = await window.SavedAsync("payout.ipynb", lesson => lesson.Cells[3].Metadata["answer"] is not null);
+        Assert.Equal("""["Once","Twice"]""", saved.Cells[3].Metadata["guesses"]!.ToJsonString());
+        Assert.Equal("Twice", (string?)saved.Cells[3].Metadata["answer"]!["choice"]);
+        Assert.True(Lesson.Is(saved));
+
+        await (await window.ScrollToAsync(window.Text.GetByText("Ann ordered one book"), direction: -1)).ClickAsync();
+        await window.CommandAsync("Course: Set Up This Cell");
+        await Choice(window, "Question").ClickAsync();
+        await window.SavedAsync("payout.ipynb", lesson => lesson.Cells[0].Id is ['q', '-', ..]);
+    }
+
     private static async Task<NotebookDocument> WriteAndRunAsync()
     {
         using var author = new LessonWorkspace();
@@ -67,4 +100,7 @@ public sealed class LessonInEditorTests
 
     private static ILocator Button(EditorWindow window, string name) =>
         window.Text.GetByRole(AriaRole.Button, new() { Name = name, Exact = true });
+
+    private static ILocator Choice(EditorWindow window, string label) =>
+        window.Page.Locator(".quick-input-list .monaco-list-row", new() { HasText = label });
 }
