@@ -56,7 +56,7 @@ public static partial class RepairExercise
         return exercise.Check(() => scenario, options);
     }
 
-    /// <summary>Gets the ID under which a tick is saved. So does <c>idOf</c> in the extension's lessons.ts.</summary>
+    /// <summary>Gets the ID under which a tick is saved. So does the extension's lesson-files.ts.</summary>
     internal static string IdOf(string title) =>
         IdPrefix + string.Join('-', Word.Matches(title).Select(word => word.Value.ToLowerInvariant()));
 

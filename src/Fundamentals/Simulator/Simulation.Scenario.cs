@@ -1,5 +1,3 @@
-using System.Runtime.CompilerServices;
-
 namespace Fundamentals.Simulator;
 
 // What a short scenario needs: clients that end with a result, and what must never happen.
