@@ -42,7 +42,8 @@ internal static partial class NewLessonCommand
     {
         var withExtension = typed.EndsWith(Extension, StringComparison.Ordinal) ? typed : typed + Extension;
         var path = OutputPath.Check("FILE", withExtension, folder);
-        var (parent, name) = (Path.GetDirectoryName(path)!, Path.GetFileNameWithoutExtension(path));
+        var parent = Path.GetDirectoryName(path)!;
+        var name = Path.GetFileNameWithoutExtension(path);
         if (!PlainName.IsMatch(name))
             throw new UserException($"'{name}' can't name a lesson. Use letters, digits and hyphens.");
         if (Path.Exists(path))

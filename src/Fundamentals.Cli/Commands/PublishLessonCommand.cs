@@ -30,7 +30,8 @@ internal static class PublishLessonCommand
         command.Add(port);
         command.SetAction((arguments, cancellationToken) =>
         {
-            var (folder, notebook) = (Environment.CurrentDirectory, arguments.GetRequiredValue(lesson));
+            var folder = Environment.CurrentDirectory;
+            var notebook = arguments.GetRequiredValue(lesson);
             var target = arguments.GetValue(output) ?? DefaultFolder(notebook, folder);
             var site = new ServedBook(folder, [notebook], target, arguments.GetValue(live)) { Executes = true };
             return PublishAsync(site, arguments.GetValue(port), cancellationToken);
@@ -48,7 +49,8 @@ internal static class PublishLessonCommand
     private static async Task<int> PublishAsync(ServedBook site, int? port, CancellationToken cancellationToken)
     {
         // Taken before the first cell runs, since a cell's session redirects the console.
-        var (stdout, stderr) = (Console.Out, Console.Error);
+        var stdout = Console.Out;
+        var stderr = Console.Error;
         await using var server = port is null ? null : await BookServer.ListenAsync(port.Value);
         var exitCode = await site.BuildAsync(stdout, stderr, cancellationToken);
         if (exitCode != ExitCodes.Success)

@@ -1,3 +1,4 @@
+using Chapters.Tests.SavedWork;
 using Fundamentals.Book.Review;
 using Fundamentals.Cli.Running;
 using Fundamentals.Cli.Workspaces;
@@ -21,6 +22,23 @@ public sealed class LessonCommandTests : IDisposable
 
         Assert.True(exitCode == ExitCodes.Success, output + error);
         Assert.Contains("Repair payout", File.ReadAllText(_workspace[Lesson]));
+    }
+
+    [Fact]
+    [Trait("Runs", "InCi")]
+    public async Task Lesson_AmongTheFilesOfAnEarlierRelease_SurvivesTheUpgrade()
+    {
+        const string Copy = "workspace/extras/payout.ipynb";
+        await _workspace.RunAsync("new-lesson", Lesson);
+        var lesson = File.ReadAllText(_workspace[Lesson]);
+        using var snapshot = Release.Unpack(Releases.Newest);
+        snapshot.Write(Copy, lesson);
+        var course = WorkspaceContents.Of(new Repository(Book.Root));
+
+        new Workspace(snapshot["workspace"]).Update(course, [], TestContext.Current.CancellationToken);
+
+        Assert.Equal(lesson, snapshot.Read(Copy));
+        Assert.True(File.Exists(snapshot["workspace/extras/lock-lost-in-a-failover.ipynb"]));
     }
 
     [Fact]
