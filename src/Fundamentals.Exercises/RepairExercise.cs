@@ -11,6 +11,9 @@ public static partial class RepairExercise
     /// <summary>How the ID of a lesson's exercise starts. The course's own IDs are numbers.</summary>
     internal const string IdPrefix = "lesson:";
 
+    private const string MissingGoal =
+        "The scenario has no sim.Eventually rule, so a design that does nothing would pass. Say what must get done.";
+
     // Time for the answers to a late message, which can still break a rule.
     private static readonly TimeSpan Aftermath = 2.Seconds;
 
@@ -65,5 +68,7 @@ public static partial class RepairExercise
         var sim = shoppers.Simulation;
         scenario(sim);
         shoppers.Run(Aftermath, isSettled: () => sim.Trace.Invariants?.GoalNotMetYet is null);
+        if (sim.Violation is null && sim.Trace.Invariants is not { HasGoals: true })
+            throw new InvalidOperationException(MissingGoal);
     }
 }

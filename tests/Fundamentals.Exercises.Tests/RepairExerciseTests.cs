@@ -46,6 +46,19 @@ public sealed class RepairExerciseTests : IDisposable
     }
 
     [Fact]
+    public void Check_ScenarioThatAsksForNothing_EarnsNoTick()
+    {
+        var result = Check(sim =>
+        {
+            sim.AddUser("Ann", ann => ann.Delay(1.Seconds));
+            sim.Never("the order is saved twice", () => false);
+        });
+
+        Assert.NotEqual(CheckStatus.Solved, result.Status);
+        Assert.Contains("no sim.Eventually rule", $"{result}");
+    }
+
+    [Fact]
     public void Check_WithoutTheOnlyHarmfulFault_PassesAndSaysSo()
     {
         static void SendOnce(Simulation sim) => Order(sim, retries: false, isIdempotent: false, mustSave: false);

@@ -1,3 +1,4 @@
+using Fundamentals.Notebooks.Documents;
 using Markdig.Renderers.Html;
 using Markdig.Syntax;
 using Markdig.Syntax.Inlines;
@@ -13,6 +14,9 @@ internal static class Prompts
     /// <summary>The tag of the cell from which a section no longer gives its prediction's answer away.</summary>
     public const string AfterAnswerTag = "after-answer";
 
+    /// <summary>The bold word that starts a paragraph that asks for a prediction.</summary>
+    public const string PredictLead = "Predict.";
+
     private const string Question = "prompt predict";
 
     /// <summary>Gives the paragraphs and quotes of a text their classes.</summary>
@@ -21,7 +25,7 @@ internal static class Prompts
         foreach (var block in document)
         {
             if (block is ParagraphBlock paragraph)
-                Mark(block, paragraph, "Predict.", Question, "Change one thing.", "prompt change");
+                Mark(block, paragraph, PredictLead, Question, "Change one thing.", "prompt change");
             else if (block is QuoteBlock and [ParagraphBlock first, ..])
                 Mark(block, first, "Rule of thumb.", "rule");
         }
@@ -29,6 +33,15 @@ internal static class Prompts
 
     /// <summary>Says whether a marked block asks for a prediction.</summary>
     public static bool Asks(Block block) => block.TryGetAttributes()?.Classes?.Contains(Question) == true;
+
+    /// <summary>Gets what the nearest text above a cell asks the reader to predict, or null.</summary>
+    public static string? QuestionAbove(NotebookDocument notebook, int cell)
+    {
+        var text = notebook.Cells.Take(cell).LastOrDefault(above => above.Kind == CellKind.Markdown);
+        var prompt = MarkdownHtml.Parse(text?.Source ?? "").OfType<ParagraphBlock>()
+            .LastOrDefault(paragraph => LeadOf(paragraph) == PredictLead);
+        return prompt is null ? null : MarkdownHtml.PlainText(prompt.Inline)[PredictLead.Length..].Trim();
+    }
 
     /// <summary>Gets the bold words that a paragraph begins with, or an empty string.</summary>
     public static string LeadOf(ParagraphBlock? text) =>

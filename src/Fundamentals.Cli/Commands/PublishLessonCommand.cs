@@ -34,7 +34,8 @@ internal static class PublishLessonCommand
             var notebook = arguments.GetRequiredValue(lesson);
             var target = arguments.GetValue(output) ?? DefaultFolder(notebook, folder);
             var site = new ServedBook(folder, [notebook], target, arguments.GetValue(live)) { Executes = true };
-            return PublishAsync(site, arguments.GetValue(port), cancellationToken);
+            var page = $"{Uri.EscapeDataString(Path.GetFileNameWithoutExtension(notebook))}.html";
+            return PublishAsync(site, page, arguments.GetValue(port), cancellationToken);
         });
         return command;
     }
@@ -46,7 +47,8 @@ internal static class PublishLessonCommand
         return Path.Combine(book, Path.GetFileNameWithoutExtension(path));
     }
 
-    private static async Task<int> PublishAsync(ServedBook site, int? port, CancellationToken cancellationToken)
+    private static async Task<int> PublishAsync(
+        ServedBook site, string page, int? port, CancellationToken cancellationToken)
     {
         // Taken before the first cell runs, since a cell's session redirects the console.
         var stdout = Console.Out;
@@ -58,12 +60,13 @@ internal static class PublishLessonCommand
         await stdout.WriteLineAsync($"Published to {site.Folder}", CancellationToken.None);
         if (server is null)
         {
-            await stdout.WriteLineAsync("Host that folder, or add --port 5051 to try it here.", CancellationToken.None);
+            var advice = $"Host that folder and link to its {page}, or add --port 5051 to try it here.";
+            await stdout.WriteLineAsync(advice, CancellationToken.None);
             return exitCode;
         }
 
         var serving = server.ServeAsync(site.Folder, cancellationToken);
-        await stdout.WriteLineAsync($"Open: {server.Address}", CancellationToken.None);
+        await stdout.WriteLineAsync($"Open: {server.Address}{page}", CancellationToken.None);
         await stdout.WriteLineAsync("Press Ctrl-C to stop the server.", CancellationToken.None);
         await serving;
         return exitCode;

@@ -18,6 +18,7 @@ internal static class LessonText
         [
             .. lesson.Cells.Index().SelectMany(entry =>
                 ProblemsIn(entry.Item).Select(problem => new LessonProblem(entry.Index, problem))),
+            .. ProblemsOfPredictions(lesson),
             .. ProblemsOfExercises(lesson),
             .. ofEpisode.Select(problem => new LessonProblem(Cell: null, $"the page {problem}.")),
         ];
@@ -36,6 +37,12 @@ internal static class LessonText
         if (LessonExercise.IsCheckedIn(cell) && LessonExercise.TitleIn(cell.Source) is null)
             yield return "write the exercise's title as a plain string in the call, or its tick won't be shown.";
     }
+
+    private static IEnumerable<LessonProblem> ProblemsOfPredictions(NotebookDocument lesson) =>
+        from entry in lesson.Cells.Index()
+        where CodeCell.GuessesOf(entry.Item).Count > 0 && Prompts.QuestionAbove(lesson, entry.Index) is null
+        select new LessonProblem(
+            entry.Index, $"its choices get no buttons. Start the question above it with **{Prompts.PredictLead}**");
 
     private static IEnumerable<LessonProblem> ProblemsOfExercises(NotebookDocument lesson)
     {

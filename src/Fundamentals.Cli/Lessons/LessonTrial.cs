@@ -41,7 +41,7 @@ internal sealed class LessonTrial(NotebookDocument lesson)
         if (ControlBundle.StateOf(panel.Data) is not { } start)
             return null;
         if (ControlBundle.NeedsClicks(start))
-            return JudgeAttack(start, await MoveAsync(LikelyMoves.ShowMe()));
+            return JudgeAttack(panel, start, await MoveAsync(LikelyMoves.ShowMe()));
         if (start["goal"] is null)
             return null;
         if (IsGoalMet(start))
@@ -71,12 +71,13 @@ internal sealed class LessonTrial(NotebookDocument lesson)
 
     private static bool IsGoalMet(JsonObject state) => (bool?)state["goal"]?["isMet"] == true;
 
-    private static string? JudgeAttack(JsonObject start, JsonObject answer)
+    private static string? JudgeAttack(DisplayOutput panel, JsonObject start, JsonObject answer)
     {
         if (start["attack"]?["board"] is not { } calm || answer["attack"]?["board"] is not { } shown)
-            return "the round's scenario fails. Run the cell to see why.";
-        if ($"{calm["status"]}" == "broken")
-            return $"the round is won before the first click, because a rule breaks without a fault. {calm["finding"]}";
+            return $"the round's scenario fails:\n{panel.Data.Text}";
+        if ($"{calm["status"]}" is "faulty" or "broken")
+            return $"a rule breaks without any fault: {calm["finding"]} "
+                + "Check the design and the rules, and end the scenario with sim.RunFor.";
         if ($"{shown["status"]}" != "broken")
             return $"the round can't be won. {shown["finding"]}";
         return answer["attack"]!["picks"] is JsonArray { Count: 0 }

@@ -1,4 +1,5 @@
 using Fundamentals.Book.Episodes;
+using Fundamentals.Book.Lessons;
 using Fundamentals.Book.Pages;
 using Fundamentals.Cli.Editor;
 using Fundamentals.Cli.Running;
@@ -25,7 +26,7 @@ internal sealed class Chapter
         Rounds = [.. Editor.Rounds.In(marked)];
         Games = [.. marked.Cells.Where(cell => Editor.Rounds.TitleOf(cell) is not null).Select(cell => cell.Id)];
         Questions = [.. notebook.Cells.Select(Question.In).OfType<Question>()];
-        Predictions = [.. notebook.Cells.Select(Prediction.In).OfType<Prediction>()];
+        Predictions = [.. notebook.Cells.Select((_, index) => Prediction.In(notebook, index)).OfType<Prediction>()];
     }
 
     /// <summary>Gets its key in <see cref="Person.Notebooks"/>.</summary>
@@ -57,6 +58,12 @@ internal sealed class Chapter
             .OrderBy(path => Path.GetDirectoryName(path), StringComparer.Ordinal)
             .ThenBy(path => path, StringComparer.Ordinal);
         var notebooks = NotebookSelection.Read([.. lessons, .. published], folder, willRun: false).Documents;
+        if (notebooks.FirstOrDefault(IsLessonWithoutOutputs) is { } unrun)
+        {
+            throw new UserException($"{unrun.Path} has no saved outputs, so its rounds are unknown. "
+                + "Run it and save it, or use the copy that 'verify LESSON --keep FOLDER' writes.");
+        }
+
         return [.. notebooks.Select(notebook => new Chapter(notebook)).DistinctBy(chapter => chapter.Key)];
     }
 
@@ -79,4 +86,7 @@ internal sealed class Chapter
     public bool IsFinishedBy(Person person) => CoreExercises.Count > 0
         ? _earlierTicks.Append(CoreExercises).Any(person.Solved.IsSupersetOf)
         : Rounds.Count > 0 && Rounds.All(round => WorkOf(person).Won.Contains(round.Cell));
+
+    private static bool IsLessonWithoutOutputs(NotebookDocument notebook) =>
+        Lesson.Is(notebook) && notebook.Cells.All(cell => cell.Outputs.IsEmpty);
 }

@@ -16,7 +16,7 @@ internal sealed record Miss(int Missed, int Total, string Subject, IReadOnlyList
     public static IEnumerable<Miss> OfPredictions(Chapter chapter, IReadOnlyList<Person> people) =>
         from prediction in chapter.Predictions
         let attempts = people.Select(person => FirstOf(chapter.GuessesFor(prediction, person).Select(prediction.Judge)))
-        let question = prediction.Question ?? $"The result of the cell '{prediction.Cell}'"
+        let question = prediction.Question ?? prediction.Prompt ?? $"The result of the cell '{prediction.Cell}'"
         select Of($"{chapter.Key}: {question}", prediction.RightAnswer, [.. attempts.OfType<Attempt>()]);
 
     /// <summary>Only wins are saved, so everyone who has started the chapter counts as a player.</summary>

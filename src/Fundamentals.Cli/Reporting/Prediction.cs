@@ -17,16 +17,22 @@ internal sealed class Prediction(string cell, PredictionAnswer answer, IReadOnly
     /// <summary>Gets the question that is saved with each guess, or null.</summary>
     public string? Question => answer.Question;
 
+    /// <summary>Gets what the text above the cell asks, or null.</summary>
+    public string? Prompt { get; private init; }
+
     public string RightAnswer => answer.Number is { } number ? WithUnit(number) : answer.Choice!;
 
     /// <summary>Reads a cell's prediction, even if its outputs are cleared. Returns null if it has none.</summary>
-    public static Prediction? In(Cell cell)
+    public static Prediction? In(NotebookDocument notebook, int index)
     {
+        var cell = notebook.Cells[index];
         try
         {
             var answer = cell.Metadata["answer"].Deserialize<PredictionAnswer>(JsonSerializerOptions.Web);
             var hasAnswer = answer is { Number: not null } or { Choice: not null };
-            return hasAnswer && cell.Id is { } id ? new Prediction(id, answer!, CodeCell.GuessesOf(cell)) : null;
+            if (!hasAnswer || cell.Id is not { } id)
+                return null;
+            return new(id, answer!, CodeCell.GuessesOf(cell)) { Prompt = Prompts.QuestionAbove(notebook, index) };
         }
         catch (JsonException)
         {

@@ -59,15 +59,19 @@ public sealed class LessonCommandTests : IDisposable
             ("chart", "placed twice", "duplicated"),
             ("repair-text", "<summary>Hint", "<summary>Tip"),
             ("repair-text", "orders.Contains", "orders.Has"),
-            ("q-check", "is right", "is wrong"));
+            ("q-check", "is right", "is wrong"),
+            ("prediction", "**Predict.**", "**Predict:**"));
+        _workspace.Copy(Lesson, "rule.ipynb", ("round", "orders.Count > 1", "orders.Count > 0"));
 
-        var (exitCode, _, error) = await _workspace.RunAsync("verify", "design.ipynb", "text.ipynb");
+        var (exitCode, _, error) = await _workspace.RunAsync("verify", "design.ipynb", "text.ipynb", "rule.ipynb");
 
         Assert.Equal(ExitCodes.Differs, exitCode);
         Assert.Contains("design.ipynb, cell 3 (round): the round can't be won.", error);
         Assert.Contains("design.ipynb, cell 5 (repair): the exercise is solved as it stands", error);
         Assert.Contains("design.ipynb, cell 5 (repair): the solution fails", error);
         Assert.Contains("text.ipynb, cell 4 (chart): the page won't judge predictions", error);
+        Assert.Contains("text.ipynb, cell 4 (chart): its choices get no buttons", error);
+        Assert.Contains("rule.ipynb, cell 3 (round): a rule breaks without any fault", error);
         Assert.Contains("text.ipynb, cell 5 (repair): the text above it has no hint", error);
         Assert.Contains("text.ipynb, cell 5 (repair): the solution doesn't run", error);
         Assert.Contains("text.ipynb, text (q-check): the page shows the question", error);
