@@ -66,9 +66,12 @@ public static partial class RepairExercise
     private static void Play(Shoppers shoppers, Action<Simulation> scenario)
     {
         var sim = shoppers.Simulation;
+        var ownGoalCount = CountGoals(sim);
         scenario(sim);
-        shoppers.Run(Aftermath, isSettled: () => sim.Trace.Invariants?.GoalNotMetYet is null);
-        if (sim.Violation is null && sim.Trace.Invariants is not { HasGoals: true })
+        if (CountGoals(sim) == ownGoalCount)
             throw new InvalidOperationException(MissingGoal);
+        shoppers.Run(Aftermath, isSettled: () => sim.Trace.Invariants?.GoalNotMetYet is null);
     }
+
+    private static int CountGoals(Simulation sim) => sim.Trace.Invariants?.Goals.Count() ?? 0;
 }

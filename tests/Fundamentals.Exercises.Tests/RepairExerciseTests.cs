@@ -50,6 +50,7 @@ public sealed class RepairExerciseTests : IDisposable
     {
         var result = Check(sim =>
         {
+            sim.AddService("Database", db => db.Map("ping", () => "pong"));
             sim.AddUser("Ann", ann => ann.Delay(1.Seconds));
             sim.Never("the order is saved twice", () => false);
         });
@@ -94,8 +95,7 @@ public sealed class RepairExerciseTests : IDisposable
             }
         });
         sim.Never("the order is saved twice", () => saved > 1);
-        if (mustSave)
-            sim.Eventually("the order is saved", () => saved > 0);
+        sim.Eventually("the order is saved", () => saved > 0 || !mustSave);
     }
 
     private CheckResult Check(Action<Simulation> scenario, params FaultKind[] without) =>
