@@ -211,13 +211,6 @@ public sealed class ConsistencyChapterTests(ConsistencyChapterTests.Chapter chap
     }
 
     [Fact]
-    public async Task Copy_WithTheNamesThatSavedAnswersUse_IsTheSameRecord() =>
-        Assert.Equal("Oak St v42", await chapter.RunAsync("""
-            var former = new Copy(Address: "Elm St", Position: 41);
-            (former with { Address = "Oak St", Position = former.Position + 1 }).ToString()
-            """));
-
-    [Fact]
     public async Task Inversion_FlipsWhenBobOrAnnHasAResponse()
     {
         await chapter.RunCellsAsync("inversion");

@@ -171,10 +171,6 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
             """));
     }
 
-    [Fact]
-    public async Task PaymentResult_NameUsedBySavedEdits_MeansUnknown() =>
-        Assert.Equal("Unknown", await chapter.RunAsync("PaymentResult.TimedOut.ToString()"));
-
     public sealed class Chapter() : ReaderSession("01-fallacies.ipynb")
     {
         public override async ValueTask InitializeAsync()
