@@ -11,9 +11,9 @@ updates:
   # The bundles are committed, so these pull requests fail until you rebuild them, as each folder's README describes.
   - package-ecosystem: npm
     directories:
-      - /src/FrontEnd
-      - /src/FrontEnd/plotly
-      - /src/Fundamentals.Browser/Sqlite
+      - /src/Tools/FrontEnd
+      - /src/Tools/FrontEnd/plotly
+      - /src/Tools/Fundamentals.Browser/Sqlite
     schedule:
       interval: monthly
     groups:

@@ -41,7 +41,7 @@ jobs:
         env:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - run: dotnet run --project src/Fundamentals.Cli -c Release -- verify
-      - run: dotnet publish src/Fundamentals.Browser -c Release
+      - run: dotnet publish src/Tools/Fundamentals.Browser -c Release
       - name: Check whether GitHub Pages is enabled
         id: pages
         if: github.event_name != 'pull_request' && github.ref_name == github.event.repository.default_branch

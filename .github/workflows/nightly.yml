@@ -79,7 +79,7 @@ jobs:
           DOTNET_INSTALL_DIR: ${{ runner.temp }}/dotnet
       - run: |
           status=0
-          for project in Fundamentals.sln src/Fundamentals.Browser src/Shop/Incidents; do
+          for project in Fundamentals.sln src/Tools/Fundamentals.Browser src/Shop/Incidents; do
             dotnet restore "$project" --force --no-http-cache -p:NuGetAudit=true || status=1
           done
           exit $status

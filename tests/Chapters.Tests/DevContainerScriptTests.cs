@@ -35,7 +35,7 @@ public sealed class DevContainerScriptTests : IDisposable
     public DevContainerScriptTests()
     {
         foreach (var project in new[] { "Controls", "Kernel", "Notebooks" })
-            _container.Folder.Write($"src/Fundamentals.{project}/Source.cs", "");
+            _container.Folder.Write($"src/Tools/Fundamentals.{project}/Source.cs", "");
         _container.Folder.Write("Directory.Packages.props", "");
         _container.Stub("git", "echo first-commit");
         _container.Stub("dotnet", Dotnet);

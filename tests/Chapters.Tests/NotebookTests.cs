@@ -90,5 +90,5 @@ public sealed class NotebookTests
     }
 
     private static string HowToPublish(string notebook) =>
-        $"To save the outputs, run: dotnet run --project src/Fundamentals.Publishing -c Release -- notebooks/{notebook}";
+        $"To save the outputs, run: dotnet run --project src/Tools/Fundamentals.Publishing -c Release -- notebooks/{notebook}";
 }

@@ -1,4 +1,4 @@
-// Generated from src/FrontEnd/vscode/starter/main by `npm run build`.
+// Generated from src/Tools/FrontEnd/vscode/starter/main by `npm run build`.
 
 "use strict";
 var __create = Object.create;

@@ -42,7 +42,7 @@ internal sealed class LiveCosts : IAsyncDisposable
     {
         var artifacts = Path.GetFullPath(Path.Combine(checkout, "artifacts"));
         if (!Directory.Exists(Path.Combine(artifacts, "live")))
-            throw new InvalidOperationException("Run `dotnet publish src/Fundamentals.Browser -c Release` first.");
+            throw new InvalidOperationException("Run `dotnet publish src/Tools/Fundamentals.Browser -c Release` first.");
         var playwright = await Playwright.CreateAsync();
         var browser = await playwright.Chromium.LaunchAsync(new() { ExecutablePath = chromium, Args = ["--no-sandbox", "--disable-gpu"] });
         return new LiveCosts(playwright, browser, await browser.NewBrowserCDPSessionAsync(), new(artifacts, EnginePage.Html));

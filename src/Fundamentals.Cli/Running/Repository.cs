@@ -48,10 +48,10 @@ internal sealed record Repository(string Root)
     public IReadOnlyList<string> SavedFolders => [Labs, Path.Combine(Notebooks, "extras")];
 
     /// <summary>Gets the project of the kernel program.</summary>
-    public string KernelProject => ProjectFile("Fundamentals.Kernel");
+    public string KernelProject => ProjectFile("Tools/Fundamentals.Kernel");
 
     /// <summary>Gets the project of the engine that runs cells in browsers.</summary>
-    public string BrowserProject => ProjectFile("Fundamentals.Browser");
+    public string BrowserProject => ProjectFile("Tools/Fundamentals.Browser");
 
     /// <summary>Gets the folder in which <c>serve</c> keeps what speeds up its next start.</summary>
     public string ServeCache => Path.Combine(Root, "artifacts", "serve");
@@ -80,8 +80,9 @@ internal sealed record Repository(string Root)
         var other => Packaged ?? other,
     };
 
-    /// <summary>Gets the path of a project in <c>src</c>.</summary>
-    public string ProjectFile(string project) => Path.Combine(Root, "src", project, $"{project}.csproj");
+    /// <summary>Gets the path of a project, given its folder within <c>src</c>.</summary>
+    public string ProjectFile(string folder) =>
+        Path.Combine([Root, "src", .. folder.Split('/'), $"{Path.GetFileName(folder)}.csproj"]);
 
     /// <summary>Gets the folder that a project is built into.</summary>
     public string BuildFolder(string project) => Path.Combine(Root, "artifacts", "bin", project);

@@ -16,7 +16,7 @@ internal static class Verification
     public const int MaxPictureBytes = 150_000;
 
     /// <summary>What to type to have a notebook's outputs made anew.</summary>
-    public const string PublishPrefix = "dotnet run --project src/Fundamentals.Publishing -c Release --";
+    public const string PublishPrefix = "dotnet run --project src/Tools/Fundamentals.Publishing -c Release --";
 
     /// <summary>Finds the problems: of the whole file first, then at most one for each cell.</summary>
     public static IReadOnlyList<Finding> Of(Execution execution)

@@ -10,13 +10,15 @@ internal static class CourseBuild
     public static async Task RunAsync(Repository checkout, CancellationToken cancellationToken)
     {
         var sources = Fingerprint.OfSources(checkout);
-        await BuildAsync(checkout, "Fundamentals.Labs", "lab library", sources, cancellationToken);
-        await BuildAsync(checkout, "Fundamentals.Kernel", "C# engine", sources, cancellationToken);
+        await BuildAsync(checkout, checkout.ProjectFile("Fundamentals.Labs"), "lab library", sources, cancellationToken);
+        await BuildAsync(checkout, checkout.KernelProject, "C# engine", sources, cancellationToken);
     }
 
     private static async Task BuildAsync(
-        Repository checkout, string name, string what, string sources, CancellationToken cancellationToken)
+        Repository checkout, string project, string what, string sources, CancellationToken cancellationToken)
     {
+        var name = Path.GetFileNameWithoutExtension(project);
+
         // MSBuild takes several seconds to find that nothing has changed, and a learner runs this every day.
         var stampFile = Path.Combine(checkout.Root, "artifacts", "obj", name, "init.stamp");
         var stamp = new BuildStamp(stampFile, checkout.BuildFolder(name));
@@ -24,7 +26,6 @@ internal static class CourseBuild
             return;
 
         Console.WriteLine($"Building the {what} ...");
-        var project = checkout.ProjectFile(name);
         var command = DotnetCommand.For(project, ["build", project, "-c", "Release", "-nologo", "-v", "quiet"]);
         var (code, output) = await ChildProcess.RunAsync(command, onLine: null, cancellationToken);
         if (code != 0)

@@ -27,7 +27,7 @@ internal static class WorkspaceContents
         ("src/Fundamentals.Charts", "src/Fundamentals.Charts", [".cs"]),
         ("src/Fundamentals.Integrations", "src/Fundamentals.Integrations", [".cs"]),
         ("src/Fundamentals.Labs", "src/Fundamentals.Labs", [".cs"]),
-        ("src/Fundamentals.Kernel", "src/Fundamentals.Kernel", [".md"]),
+        ("src/Tools/Fundamentals.Kernel", "src/Tools/Fundamentals.Kernel", [".md"]),
         ("src/Shop", "shop", [".cs", ".csproj", ".http", ".json", ".md"]),
         ("artifacts/bin/Fundamentals.Exercises", $"{Libraries}/course", LibraryExtensions),
         ("artifacts/bin/Fundamentals.Labs", $"{Libraries}/labs", LibraryExtensions),

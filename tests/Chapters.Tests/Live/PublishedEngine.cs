@@ -37,7 +37,7 @@ public sealed class PublishedEngine : IAsyncDisposable
     {
         // What it refers to is built already, and in use.
         string[] options = ["-c", "Release", "-p:BuildProjectReferences=false", $"-p:LiveFolder={Folder}/"];
-        using var publish = new ProgramRun("dotnet", ["publish", "src/Fundamentals.Browser", .. options], Book.Root);
+        using var publish = new ProgramRun("dotnet", ["publish", "src/Tools/Fundamentals.Browser", .. options], Book.Root);
         var (exitCode, output, error) = await publish.EndAsync();
         Assert.True(exitCode == 0, output + error);
     }

@@ -45,7 +45,7 @@ public sealed partial class DarkPaletteTests
     [Fact]
     public void DiagramViewer_UsesThePalettesColors()
     {
-        var styles = File.ReadAllText(Path.Combine(Repository(), "src", "FrontEnd", "shared", "diagram", "styles.ts"));
+        var styles = File.ReadAllText(Path.Combine(Repository(), "src", "Tools", "FrontEnd", "shared", "diagram", "styles.ts"));
 
         Assert.All([Palette.Ink, Palette.Neutral, Palette.Paper, Palette.Success], color =>
             Assert.Contains($"light-dark({color}, {DarkPalette.Of(color)})", styles));

@@ -42,7 +42,7 @@ public sealed class ServeCommandTests : IDisposable
     public async Task Serve_WhenTheEngineFails_KeepsServingTheChaptersWithTheError()
     {
         WriteChapter("Apples");
-        _folder.Write("src/Fundamentals.Browser/Fundamentals.Browser.csproj", """
+        _folder.Write("src/Tools/Fundamentals.Browser/Fundamentals.Browser.csproj", """
             <Project>
               <Target Name="Restore" />
               <Target Name="Publish"><Error Text="Out of bananas" /></Target>

@@ -13,7 +13,7 @@ public sealed class BrowserEngineTests : IDisposable
     {
         _folder.Write("Fundamentals.sln", "");
         _folder.Write("notebooks/01-a.ipynb", NotebookText.Of(NotebookText.Markdown("# A")));
-        _folder.Write("src/Fundamentals.Browser/Fundamentals.Browser.csproj", """
+        _folder.Write("src/Tools/Fundamentals.Browser/Fundamentals.Browser.csproj", """
             <Project>
               <Target Name="Restore" />
               <Target Name="Publish">
@@ -28,7 +28,7 @@ public sealed class BrowserEngineTests : IDisposable
     [Fact]
     public async Task Build_PutsTheEngineInTheBook_AndStaysUpToDateUntilItsSourcesChange()
     {
-        _folder.Write("src/Fundamentals.Browser/worker.js", "// The engine");
+        _folder.Write("src/Tools/Fundamentals.Browser/worker.js", "// The engine");
         var source = _folder.Write("src/Fundamentals/Node.cs", "");
         var engine = new BrowserEngine(new Repository(_folder.Path));
 
@@ -38,7 +38,7 @@ public sealed class BrowserEngineTests : IDisposable
         Assert.True(_folder.Has("book/playground.html"));
         Assert.True(Book.IsUpToDate());
         _folder.Write("notebooks/01-a.ipynb", NotebookText.Of(NotebookText.Markdown("# B")));
-        _folder.Write("src/FrontEnd/node_modules/a.js", "");
+        _folder.Write("src/Tools/FrontEnd/node_modules/a.js", "");
         Assert.True(engine.IsUpToDate());
         File.Delete(source);
         Assert.False(engine.IsUpToDate());
@@ -48,7 +48,7 @@ public sealed class BrowserEngineTests : IDisposable
     [Trait("Runs", "InCi")]
     public async Task Build_WithTheEngine_AnnouncesTheFrontPageAndTheChaptersFirst_AndGivesTheSameBook()
     {
-        _folder.Write("src/Fundamentals.Browser/worker.js", "// The engine");
+        _folder.Write("src/Tools/Fundamentals.Browser/worker.js", "// The engine");
         Directory.CreateDirectory(_folder["artifacts/live/playground"]);
         _folder.Write("docs/guide.md", "# Guide");
         _folder.Write("notebooks/00-z.ipynb", NotebookText.Of(NotebookText.Markdown("# Z\n\n[guide](../docs/guide.md)")));

@@ -62,7 +62,7 @@ public sealed class VerifyCommandTests : IDisposable
         Assert.Equal(ExitCodes.Differs, result.ExitCode);
         Assert.Equal(
             [
-                "bare.ipynb, the file: it is committed without outputs. To execute it: dotnet run --project src/Fundamentals.Publishing -c Release -- bare.ipynb",
+                "bare.ipynb, the file: it is committed without outputs. To execute it: dotnet run --project src/Tools/Fundamentals.Publishing -c Release -- bare.ipynb",
                 "order.ipynb, cell 1: it has not been executed.",
                 "and 1 more: cell 2",
                 "fails.ipynb, when rerun: fails.ipynb, cell 2, line 1: Exception: boom",

@@ -24,8 +24,8 @@ public sealed class CourseBuildTests : IDisposable
     public async Task Run_Again_BuildsOnlyAfterASourceOrAnOutputHasChanged()
     {
         string[] projects = ["Fundamentals.Labs", "Fundamentals.Kernel"];
-        foreach (var name in projects)
-            _folder.Write($"src/{name}/{name}.csproj", Project);
+        _folder.Write("src/Fundamentals.Labs/Fundamentals.Labs.csproj", Project);
+        _folder.Write("src/Tools/Fundamentals.Kernel/Fundamentals.Kernel.csproj", Project.Replace("../../", "../../../"));
 
         Assert.Equal(projects, await BuildAsync());
         Assert.Empty(await BuildAsync());

@@ -1,4 +1,4 @@
-// Generated from src/FrontEnd/vscode/extension/main by `npm run build`.
+// Generated from src/Tools/FrontEnd/vscode/extension/main by `npm run build`.
 /*!
 Includes vscode-jsonrpc (https://github.com/microsoft/vscode-languageserver-node):
 
