@@ -50,7 +50,7 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
         await FollowAsync(page, "labs/1-one-setting.ipynb", "Akka.NET");
         await OpenTabAsync(page, Chapter);
         await FollowAsync(page, "07-consensus.ipynb", "Consensus");
-        await FollowAsync(page, "src/Fundamentals/Consensus/", "namespace Fundamentals.Consensus");
+        await FollowAsync(page, "src/Fundamentals/Protocols/Consensus/", "namespace Fundamentals.Consensus");
 
         Assert.Contains($"Kept your earlier version of: {Chapter}", await tool.RunAsync(_folder["mine"], "init"));
     }
