@@ -1,4 +1,3 @@
-using System.Text.Json.Nodes;
 using Microsoft.FSharp.Collections;
 using Plotly.NET;
 
@@ -11,24 +10,17 @@ namespace Fundamentals.Charts;
 public sealed class Picture
 {
     private readonly Lazy<GenericChart> _chart;
-    private readonly Lazy<JsonObject> _figure;
     private readonly Lazy<string> _json;
     private readonly Sheet? _sheet;
 
     // A sheet is laid out only when it's shown, so that adding notes to it costs nothing.
-    private Picture(
-        Func<GenericChart> chart, string? title, string altText, IReadOnlyList<Frame> frames, Sheet? sheet = null)
+    private Picture(Func<GenericChart> chart, string? title, string altText, Sheet? sheet = null)
     {
-        (_chart, Title, AltText, HasFrames, _sheet) = (new(chart), title ?? string.Empty, altText, frames.Count > 0, sheet);
-        _figure = new(() => FigureJson.Of(Chart, title, altText, frames, sheet?.FullSubtitle ?? ""));
-        _json = new(() => _figure.Value.ToJsonString());
-    }
-
-    private Picture(GenericChart chart, string title, string altText, JsonObject figure)
-    {
-        (_chart, Title, AltText, HasFrames) = (new(chart), title, altText, figure.ContainsKey("frames"));
-        _figure = new(() => figure);
-        _json = new(() => figure.ToJsonString());
+        _chart = new(chart);
+        _sheet = sheet;
+        Title = title ?? string.Empty;
+        AltText = altText;
+        _json = new(() => FigureJson.Of(Chart, title, altText, sheet?.FullSubtitle ?? "").ToJsonString());
     }
 
     /// <summary>
@@ -43,7 +35,7 @@ public sealed class Picture
     public string AltText { get; }
 
     /// <summary>
-    /// Gets the figure as <c>application/vnd.plotly.v1+json</c>: <c>{data, layout, config, frames?}</c>. The characters
+    /// Gets the figure as <c>application/vnd.plotly.v1+json</c>: <c>{data, layout, config}</c>. The characters
     /// &lt;, &gt; and &amp; are escaped, so it is safe inside a script element. The alt text is in
     /// <c>layout.meta.alt</c>.
     /// </summary>
@@ -54,7 +46,7 @@ public sealed class Picture
     /// of an installed Jupyter kernel (<see cref="PlotlyJs.KernelspecKey"/>), or else
     /// <see cref="PlotlyJs.CdnAddress"/>. It shows <see cref="AltText"/> until the figure is drawn.
     /// </summary>
-    public string Html => FigureHtml.Of(Json, AltText, HasFrames);
+    public string Html => FigureHtml.Of(Json, AltText);
 
     /// <summary>Wraps a Plotly.NET chart.</summary>
     /// <param name="chart">The chart.</param>
@@ -66,7 +58,7 @@ public sealed class Picture
         ArgumentNullException.ThrowIfNull(chart);
         ArgumentException.ThrowIfNullOrWhiteSpace(title);
         ArgumentException.ThrowIfNullOrWhiteSpace(altText);
-        return new Picture(() => chart, title, altText, Array.Empty<Frame>());
+        return new Picture(() => chart, title, altText);
     }
 
     /// <summary>Wraps a Plotly.NET chart, keeping its title and generating alt text from its traces.</summary>
@@ -74,7 +66,7 @@ public sealed class Picture
     public static Picture Of(GenericChart chart)
     {
         ArgumentNullException.ThrowIfNull(chart);
-        return new Picture(() => chart, title: null, ChartText.Of(chart), Array.Empty<Frame>());
+        return new Picture(() => chart, title: null, ChartText.Of(chart));
     }
 
     /// <summary>Returns the chart with a line under its title, such as how to read it.</summary>
@@ -111,27 +103,17 @@ public sealed class Picture
     /// <inheritdoc/>
     public override string ToString() => AltText;
 
-    /// <summary>Gets whether the figure has frames, and therefore a control to select one.</summary>
-    internal bool HasFrames { get; }
-
     private Sheet Sheet => _sheet ?? throw new InvalidOperationException(
         "Only a dashboard, or a line, column, dot, grid or movement chart, takes a subtitle, notes or faults.");
 
-    /// <summary>Returns a copy of the figure that the caller may modify.</summary>
-    internal JsonObject CopyFigure() => _figure.Value.DeepClone().AsObject();
-
-    /// <summary>Wraps finished figure JSON. The chart is its closest Plotly.NET equivalent.</summary>
-    internal static Picture Of(GenericChart chart, string title, string altText, JsonObject figure) => new(chart, title, altText, figure);
-
-    internal static Picture Of(
-        IEnumerable<Trace> traces, Layout layout, string title, string altText, IReadOnlyList<Frame>? frames = null)
+    internal static Picture Of(IEnumerable<Trace> traces, Layout layout, string title, string altText)
     {
         var chart = ChartOf(traces, layout);
-        return new(() => chart, title, altText, frames ?? []);
+        return new(() => chart, title, altText);
     }
 
     internal static Picture From(Sheet sheet) =>
-        new(() => ChartOf(sheet.Traces, new SheetLayout(sheet).Draw()), sheet.Title, sheet.Describe(), [], sheet);
+        new(() => ChartOf(sheet.Traces, new SheetLayout(sheet).Draw()), sheet.Title, sheet.Describe(), sheet);
 
     private static GenericChart ChartOf(IEnumerable<Trace> traces, Layout layout) => GenericChart.NewMultiChart(
         ListModule.OfSeq(traces), layout, Defaults.DefaultConfig, Defaults.DefaultDisplayOptions);

@@ -22,8 +22,6 @@ internal static class Figure
         ["lines"] = Lines,
         ["reads"] = () => RequestChart.OfReads("Reads", [("AP", RequestChartTests.RunStore(quorum: 1))]),
         ["requests of rude names"] = () => RequestChart.OfLatency(Rude, [(Rude, RequestChartTests.RunCalls(Rude))], Rude),
-        ["pictures behind a slider"] = () => SliderChart.Of("write share", Steps()),
-        ["pictures behind a slider, of rude names"] = () => SliderChart.Of(Rude, Rude, (Rude, RudeLine(1)), ("b&c", RudeLine(2))),
         ["frontier"] = () => FrontierChartTests.OfQuorums(),
         ["frontier of many"] = FrontierChartTests.Dense,
         ["frontier of rude names"] = () => FrontierChart.Of(new Axis(Rude), new Axis(Rude), [new(Rude, 1, 2), new("b&c", 2, 1)]),
@@ -57,17 +55,6 @@ internal static class Figure
     public static ConsistentHashRing Ring(int virtualNodes) => ConsistentHashRing.Of(Four, new RingOptions { VirtualNodes = virtualNodes });
 
     public static Movement Added() => Movement.Between(ModuloPartitioner.Of(Four), ModuloPartitioner.Of([.. Four, "node-e"]), TenThousand);
-
-    public static Picture Slider() => SliderChart.Of("write share", Steps());
-
-    /// <summary>Two unlike steps: other ranges, numbers of traces, lines of the title, and labels.</summary>
-    public static (string Step, Picture Picture)[] Steps() =>
-    [
-        ("0.1", ServiceChart.Of(TwoDesigns.Available.History, TwoDesigns.Available.Trace)),
-        ("0.3", ServiceChart.Of([("majority", TwoDesigns.Majority.History), ("available", TwoDesigns.Available.History)])),
-    ];
-
-    private static Picture RudeLine(int y) => LineChart.Of(Rude, new Axis(Rude), new Axis(Rude), new Series(Rude, [(2, y)]));
 
     public static Picture Lines() => LineChart.Of(
         $"What {Rude} shows",

@@ -20,7 +20,14 @@ public sealed class PictureTests
         Assert.Null(figure["layout"]!["width"]);
         Assert.True(figure["layout"]!["height"]!.GetValue<double>() >= 300);
         Assert.True(figure["config"]!["responsive"]!.GetValue<bool>());
-        Assert.Equal(name.Contains("slider", StringComparison.Ordinal), figure.ContainsKey("frames"));
+    }
+
+    [Fact]
+    public void Json_OfAChartWithoutPlotlyNetsDefaults_IsStillResponsive()
+    {
+        var chart = Chart.Line<int, int, string>(x: new[] { 1 }, y: new[] { 1 }, UseDefaults: false);
+
+        Assert.True(Figure.Parse(Picture.Of(chart))["config"]!["responsive"]!.GetValue<bool>());
     }
 
     [Theory]
@@ -129,7 +136,7 @@ public sealed class PictureTests
     {
         Chromium.Require();
         using var folder = new TemporaryFolder();
-        var picture = Figure.Slider();
+        var picture = Figure.Named("frontier");
 
         var (dom, _) = await Chromium.OpenAsync(folder.Write("page.html", $"<!doctype html><body>{picture.Html}{picture.Html}"));
 
@@ -146,11 +153,10 @@ public sealed class PictureTests
         using var folder = new TemporaryFolder();
         PlotlyJs.Write(folder["plotly.js"]);
 
-        var (dom, console) = await Chromium.OpenAsync(folder.Write("page.html", $"<!doctype html><body><script src='plotly.js'></script>{Figure.Lines().Html}{Figure.Slider().Html}"));
+        var (dom, console) = await Chromium.OpenAsync(folder.Write("page.html", $"<!doctype html><body><script src='plotly.js'></script>{Figure.Lines().Html}"));
 
         Assert.Empty(console);
-        Assert.Matches("role=\"img\" class=\"js-plotly-plot\" aria-label=\"What", dom);
-        Assert.Matches("role=\"figure\" class=\"js-plotly-plot\" aria-label=\"", dom);
+        Assert.Matches("role=\"img\" aria-label=\"What[^\"]*\" class=\"js-plotly-plot\"", dom);
     }
 
     [Fact]

@@ -37,14 +37,12 @@ internal static class FigureHtml
     /// that the page has, else with the one that the first chart of the page loads for all. It finds its place by a hash of
     /// the figure: the same figure gives the same fragment, and one that is on a page twice is drawn twice.
     /// </summary>
-    public static string Of(string json, string altText, bool hasControls)
+    public static string Of(string json, string altText)
     {
         var id = Convert.ToHexStringLower(SHA256.HashData(Encoding.UTF8.GetBytes(json)).AsSpan(0, 8));
 
-        // What plays the part of an image hides its controls from a screen reader; a figure does not. Each step of a slider
-        // has a text alternative of its own. JupyterLab takes cells that are out of sight out of the page, where a chart has
-        // no width, and is drawn once it has one.
-        var role = hasControls ? "figure" : "img";
+        // JupyterLab takes cells that are out of sight out of the page, where a chart has no width, and is drawn once
+        // it has one.
         return $$"""
             <div data-figure="{{id}}" style="max-width:960px"><p>{{HtmlEncoder.Default.Encode(altText)}}</p><p><em>The chart cannot be shown because scripts are disabled. In Jupyter, trust the notebook or run the cell again.</em></p></div>
             <script>
@@ -55,9 +53,9 @@ internal static class FigureHtml
               const say = text => places.forEach(place => { place.querySelector('em').textContent = text; });
               const drawIn = place => {
                 place.textContent = '';
-                place.setAttribute('role', '{{role}}');
-                const describe = () => place.setAttribute('aria-label', place.layout.meta.alt);
-                window.Plotly.newPlot(place, JSON.parse(JSON.stringify(figure))).then(() => { describe(); place.on('plotly_animated', describe); });
+                place.setAttribute('role', 'img');
+                place.setAttribute('aria-label', figure.layout.meta.alt);
+                window.Plotly.newPlot(place, JSON.parse(JSON.stringify(figure)));
               };
               const draw = () => places.forEach(place => place.clientWidth ? drawIn(place) : new ResizeObserver((_, observer) => {
                 if (!place.clientWidth) return;

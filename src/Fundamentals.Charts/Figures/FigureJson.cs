@@ -15,14 +15,12 @@ internal static class FigureJson
 
     public const int DefaultSize = 600;
 
-    /// <summary>Writes <c>{data, layout, config, frames}</c>; <c>frames</c> only where there are some.</summary>
+    /// <summary>Writes <c>{data, layout, config}</c>.</summary>
     /// <param name="chart">The chart.</param>
     /// <param name="title">What to put above it, or null to keep the chart's own.</param>
     /// <param name="altText">What the picture shows, in words.</param>
-    /// <param name="frames">The frames of a slider, in plotly.js's form.</param>
     /// <param name="subtitle">Smaller text under the title.</param>
-    public static JsonObject Of(
-        GenericChart chart, string? title, string altText, IReadOnlyList<Frame> frames, string subtitle = "")
+    public static JsonObject Of(GenericChart chart, string? title, string altText, string subtitle = "")
     {
         var layout = JsonNode.Parse(Write(GenericChart.getLayout(chart)))!.AsObject();
         ApplyHouseStyle(layout);
@@ -32,18 +30,18 @@ internal static class FigureJson
         var config = JsonNode.Parse(Write(GenericChart.getConfig(chart)))!.AsObject();
         config["displaylogo"] = false;
 
+        // Plotly.NET leaves this out of a chart that is made with UseDefaults: false.
+        config["responsive"] ??= true;
+
         // The buttons lie over the title; a double click resets the view without them.
         if (title is not null)
             config["displayModeBar"] = false;
-        var figure = new JsonObject
+        return new JsonObject
         {
             ["data"] = JsonNode.Parse(Write(GenericChart.getTraces(chart))),
             ["layout"] = layout,
             ["config"] = config,
         };
-        if (frames.Count > 0)
-            figure["frames"] = JsonNode.Parse(Write(frames));
-        return figure;
     }
 
     /// <summary>Finds the title a chart has of its own, or null.</summary>
@@ -71,7 +69,7 @@ internal static class FigureJson
     private static bool IsDefault(JsonNode? size) => size is null || size.GetValue<double>() == DefaultSize;
 
     /// <summary>Replaces a layout's title, and makes the figure as much higher as that needs.</summary>
-    public static void SetTitle(JsonObject layout, string title, string subtitle)
+    private static void SetTitle(JsonObject layout, string title, string subtitle)
     {
         string[] lines =
         [
@@ -85,9 +83,6 @@ internal static class FigureJson
         (layout["title"], layout["height"]) = (Title(lines), layout["height"]!.GetValue<double>() + growth);
         layout["margin"] = margin;
     }
-
-    /// <summary>Turns an object of Plotly.NET into JSON.</summary>
-    public static JsonNode Parse(object value) => JsonNode.Parse(Write(value))!;
 
     private static JsonObject Title(string[] lines) => new()
     {

@@ -39,11 +39,12 @@ public sealed partial class LastReleaseTests : IDisposable
     private void ApplyUpgradeSteps()
     {
         foreach (var path in Directory.GetFiles(_folder["notebooks"], "*.*", SearchOption.AllDirectories))
-            File.WriteAllText(path, NeverFixedCall().Replace(File.ReadAllText(path), ""));
+            File.WriteAllText(path, DeletedCall().Replace(File.ReadAllText(path), ""));
     }
 
-    [GeneratedRegex(@"ui\.NeverFixed\(.*?\);", RegexOptions.Singleline, matchTimeoutMilliseconds: 10_000)]
-    private static partial Regex NeverFixedCall();
+    [GeneratedRegex(
+        @"ui\.NeverFixed\(.*?\);|SliderChart\.Of\(.*?\){4}", RegexOptions.Singleline, matchTimeoutMilliseconds: 10_000)]
+    private static partial Regex DeletedCall();
 
     // The labs are left out, because they take minutes on real servers.
     private async Task ExtractNotebooksAsync(CancellationToken cancellationToken)
