@@ -56,7 +56,9 @@ public static partial class RepairExercise
                 ? "No rule was broken."
                 : $"No rule was broken. The exercise leaves out these faults: {string.Join(", ", without)}.",
         };
-        return exercise.Check(() => scenario, options);
+
+        // The message names the broken rule. The users' own results often look fine, and would read like a pass.
+        return exercise.Check(() => scenario, options) with { Expected = null, Got = null };
     }
 
     /// <summary>Gets the ID under which a tick is saved. So does the extension's lesson-files.ts.</summary>

@@ -11,6 +11,7 @@ namespace Chapters.Tests.Editor;
 public sealed class LessonInEditorTests
 {
     private const string Title = "The order that was placed twice";
+    private const int PublishTimeoutMs = 900_000;
 
     [Fact]
     public async Task Lesson_CopiedWithItsOutputsIntoASubfolder_HidesItsAnswersAndEarnsATick()
@@ -74,6 +75,25 @@ public sealed class LessonInEditorTests
         await window.CommandAsync("Course: Set Up This Cell");
         await Choice(window, "Question").ClickAsync();
         await window.SavedAsync("payout.ipynb", lesson => lesson.Cells[0].Id is ['q', '-', ..]);
+    }
+
+    [Fact]
+    public async Task Present_WithALessonOpen_OpensItsOwnSlides()
+    {
+        await using var server = new CodeServer { IsTrusted = true };
+        await server.InstallAsync();
+        var lesson = await WriteAndRunAsync();
+        lesson.Save(Path.Combine(server.Workspace, "pay out.ipynb"));
+        var window = await server.OpenAsync(notebook: null);
+        await window.Row($"{Title}, 0 of 1 solved").ClickAsync();
+        await window.Page.Locator(".tab.active", new() { HasText = "pay out" }).WaitForAsync();
+
+        // Publishing may have to build the browser's engine first.
+        var slides = await window.Page.Context.RunAndWaitForPageAsync(
+            () => window.CommandAsync("Course: Present This Chapter"), new() { Timeout = PublishTimeoutMs });
+
+        await slides.GetByText(Title).Filter(new() { Visible = true }).First.WaitForAsync();
+        Assert.Contains("?present", slides.Url);
     }
 
     private static async Task<NotebookDocument> WriteAndRunAsync()

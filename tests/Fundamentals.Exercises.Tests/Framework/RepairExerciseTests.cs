@@ -17,6 +17,7 @@ public sealed class RepairExerciseTests : IDisposable
         Assert.Equal(CheckStatus.Wrong, result.Status);
         Assert.Contains("the order is saved twice", result.Message);
         Assert.NotNull(result.Log);
+        Assert.DoesNotContain("got:", $"{result}");
         Assert.Empty(_folder.Progress.Read().Solved);
     }
 
