@@ -1,7 +1,7 @@
 // Chooses the result that a prediction's answer appears with. The room may have edited or attacked it since the vote.
 import { element } from "../dom";
-import type { Block } from "./blocks";
 import { isControl } from "./figures";
+import type { Block } from "./model";
 
 /**
  * Returns the result as it is, or the book's own, or nothing if neither would bear the answer out.

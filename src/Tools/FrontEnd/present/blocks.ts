@@ -3,30 +3,11 @@ import { element, required } from "../dom";
 import { resultForAnswer } from "./answers";
 import { figureBeats, isControl, isFigure, promoteDiagram } from "./figures";
 import type { Memory } from "./memory";
+import type { Beats, Block } from "./model";
 import { predictionPoll, questionPoll } from "./poll";
 import { arrangeRounds, foldsAfter, isCode, PROMPT } from "./rounds";
-import { type Kind, MAX_WORDS, type Piece, sectionOf } from "./steps";
+import { type Kind, MAX_WORDS, sectionOf } from "./steps";
 import { addTimer } from "./timer";
-
-/** The states that a step goes through before the next step, such as the numbered moments of a diagram. */
-export interface Beats {
-  readonly count: number;
-  /** The first one that shows a question's answer. */
-  readonly answer?: number;
-  /** The first one that needs the screen to itself. */
-  readonly aloneFrom?: number;
-  show(index: number): void;
-}
-
-export interface Block extends Piece<Block> {
-  /** The cell or text that it belongs to, which may have a host note. */
-  owner: HTMLElement;
-  /** A function, because running a cell replaces its outputs. */
-  elements(): Element[];
-  beats?(): Beats | undefined;
-  /** What stands in for a result while a prediction's answer is shown. */
-  withAnswer?(): Block[];
-}
 
 const CORE_PATH_END = 'h2[id^="going-deeper"], h2#solutions-and-progress';
 

@@ -1,6 +1,6 @@
 // Where the presentation is, and how it moves. The place is kept in the address as ?present=STEP or ?present=STEP.BEAT.
-import type { Beats, Block } from "./blocks";
 import type { Memory } from "./memory";
+import type { Beats, Block } from "./model";
 import type { Stage } from "./stage";
 import { endOf, isResult, type Step } from "./steps";
 

@@ -3,7 +3,7 @@ import { element, required } from "../dom";
 import type { ControlPanel } from "../shared/controls/panel";
 import type { DiagramView } from "../shared/diagram/main";
 import type { Drawing, Step } from "../shared/diagram/markers";
-import type { Beats } from "./blocks";
+import type { Beats } from "./model";
 import { PANEL_STYLES } from "./panel-styles";
 
 interface Size {

@@ -1,11 +1,11 @@
 // What surrounds every step: the section's title, the footer's buttons, the notes and the list of sections.
 import { button, element, required } from "../dom";
 import { confirmedButton } from "../saved-work/ui";
-import type { Block } from "./blocks";
 import type { Deck } from "./deck";
 import { discardEdits } from "./edits";
 import { type Commands, DIRECTIONS, keyListener } from "./keys";
 import type { Memory } from "./memory";
+import type { Block } from "./model";
 import { notesOf, NotesWindow } from "./notes";
 import type { Step } from "./steps";
 

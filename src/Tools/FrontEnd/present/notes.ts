@@ -1,6 +1,6 @@
 // A step's notes: its cells' advice for the host, and the prose that isn't on the screen.
 import { element } from "../dom";
-import type { Block } from "./blocks";
+import type { Block } from "./model";
 import type { Step } from "./steps";
 
 const WINDOW_STYLES = `

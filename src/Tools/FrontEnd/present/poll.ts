@@ -2,8 +2,8 @@
 import type { PredictionAnswer, QuestionData } from "../contract";
 import { type Content, element, required } from "../dom";
 import { describe, judge, toSaved } from "../shared/verdict";
-import type { Beats } from "./blocks";
 import type { Memory } from "./memory";
+import type { Beats } from "./model";
 import { Tally } from "./tally";
 
 const INSTRUCTIONS = {

@@ -1,7 +1,7 @@
 // Arranges "break it, fix it, break your fix" as one loop, in which the code is always one step before its picture.
 import { element } from "../dom";
-import type { Block } from "./blocks";
 import type { Memory } from "./memory";
+import type { Block } from "./model";
 import { isResult, sectionOf } from "./steps";
 import { addTimer } from "./timer";
 

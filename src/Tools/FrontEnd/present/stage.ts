@@ -1,7 +1,7 @@
 // Shows some blocks by hiding the rest of the page, and sizes them for a 1280 x 720 screen that is scaled to the window.
 import { required } from "../dom";
-import type { Block } from "./blocks";
 import { isControl, isFigure, resetFigure, sizeFigure } from "./figures";
+import type { Block } from "./model";
 
 /** The height that a step may take below the section's title, and without it. See present.css. */
 const ROOM = 584;

@@ -1,7 +1,7 @@
 // An exercise's timer. It counts down from the estimate, and then counts the extra time instead of stopping anyone.
 import { button, element } from "../dom";
-import type { Beats } from "./blocks";
 import type { Memory, Stopwatch } from "./memory";
+import type { Beats } from "./model";
 
 const TICK_MS = 250;
 

@@ -1,8 +1,7 @@
 // The playground missions that the reader has solved. Other bundles use `window.book.work.store.missions`, so they
 // need none of this code: read `solved`, call `add([id])`, and follow imports and other tabs with `store.onChange`.
-import type { RecordType } from "./records";
+import type { RecordStore, RecordType } from "./records";
 import { check, list, object, versioned } from "./shape";
-import type { Store } from "./store";
 
 const VERSION = 1;
 
@@ -16,9 +15,9 @@ const record: RecordType<string[]> = {
 };
 
 export class Missions {
-  readonly #store: Store;
+  readonly #store: RecordStore;
 
-  constructor(store: Store) {
+  constructor(store: RecordStore) {
     this.#store = store;
   }
 

@@ -20,6 +20,15 @@ interface Waiting {
   type: RecordType<unknown>;
 }
 
+/** What a part of the saved work, such as the missions, needs from the store that holds it. */
+export interface RecordStore {
+  readonly records: Records;
+  /** The URL path of the book's folder. */
+  readonly root: string;
+  /** Tells the store's listeners that a record has changed. */
+  notify(): void;
+}
+
 export class Records {
   readonly #backend: Backend | undefined;
   readonly #evictable: string;

@@ -1,9 +1,8 @@
 // The rounds that the reader has won or fixed. They have their own record, which older editions leave alone.
 import { type Feat, FEATS } from "../../shared/controls/feats";
 import { cellKey } from "./model";
-import type { RecordType } from "./records";
+import type { RecordStore, RecordType } from "./records";
 import { list, number, object, oneOf, text, versioned } from "./shape";
-import type { Store } from "./store";
 
 const VERSION = 1;
 
@@ -27,9 +26,9 @@ const record: RecordType<RoundTick[]> = {
 };
 
 export class Rounds {
-  readonly #store: Store;
+  readonly #store: RecordStore;
 
-  constructor(store: Store) {
+  constructor(store: RecordStore) {
     this.#store = store;
   }
 

@@ -5,7 +5,7 @@ import type { Schedule } from "../../review/schedule";
 import { type Answer, answerRecord, type QuestionId } from "./answers";
 import { Missions } from "./missions";
 import { cellWork, type CellWork, compact, merge } from "./model";
-import { type Backend, Records, type RecordType } from "./records";
+import { type Backend, Records, type RecordStore, type RecordType } from "./records";
 import { scheduleRecord } from "./reviews";
 import { Rounds } from "./rounds";
 import { boolean, check, list, object, oneOf, optional, parseJson, type Parser, text, versioned } from "./shape";
@@ -86,7 +86,7 @@ const resultRecord = disposable(CONTRACT_VERSION,
 const findingsRecord = disposable(CONTRACT_VERSION, object({ findings: list(provenance) }));
 const bookmarkRecord = disposable(VERSION, bookmark);
 
-export class Store {
+export class Store implements RecordStore {
   readonly records: Records;
   readonly missions = new Missions(this);
   readonly rounds = new Rounds(this);

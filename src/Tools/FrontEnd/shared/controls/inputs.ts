@@ -1,17 +1,11 @@
 // A row for each control. Rows are updated in place, because the reader may be dragging one.
 import { element } from "../../dom";
 import { createOrderRow } from "./order";
+import type { OnMove, Row } from "./row";
 import type { ControlInput } from "./state";
 
 /** A choice with more options than this is a slider. */
 const MAX_BUTTONS = 8;
-
-export type OnMove = (value: number, isHeld: boolean) => void;
-
-export interface Row {
-  root: HTMLElement;
-  update(input: ControlInput): void;
-}
 
 export function createRow(input: ControlInput, onMove: OnMove): Row {
   if (input.kind === "toggle") return toggle(input, onMove);

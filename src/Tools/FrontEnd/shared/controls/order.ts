@@ -1,6 +1,6 @@
 // The row of `ui.Order`. The reader clicks the step that runs next, and the others follow as they stand.
 import { button, element } from "../../dom";
-import type { OnMove, Row } from "./inputs";
+import type { OnMove, Row } from "./row";
 import type { ControlInput } from "./state";
 
 /** Between the steps of an option, as in ControlPanel.cs. */

@@ -5,10 +5,11 @@ import { ATTACK_STYLES } from "./attack/styles";
 import { type Feat, Feats } from "./feats";
 import { Fit } from "./fit";
 import { Goal } from "./goal";
-import { createRow, keyOf, type Row } from "./inputs";
+import { createRow, keyOf } from "./inputs";
 import { describe, OutcomeMap, setText } from "./map";
 import { isAttack, Moves } from "./moves";
 import { foldedStill, playWin, rememberView, titleOf } from "./result";
+import type { Row } from "./row";
 import { type ControlState, isGame, type Positions, readState } from "./state";
 import { OUTPUT_STYLES, STYLES } from "./styles";
 

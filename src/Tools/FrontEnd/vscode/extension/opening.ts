@@ -3,8 +3,8 @@ import * as vscode from "vscode";
 import { takeRequestedNotebook } from "../handover";
 import { codeCells, headingsOf, isInView, isLeftToStarter, isOurs, markersOf, rangeOf } from "./cells";
 import { showExplainingCode } from "./explanations";
+import { answersOf } from "./notebook-answers";
 import { notebookTabs, redrawOnceTrusted, reopen } from "./reopening";
-import { answersOf } from "./text-cells";
 import { findWorkspace } from "./workspace";
 
 const { executeCommand } = vscode.commands;

@@ -4,7 +4,7 @@ import { type Feat, FEATS } from "../../shared/controls/feats";
 import type { PanelKey } from "../contract";
 import { readAnswers, saveAnswer, TICK_PREFIX } from "./answers";
 import { isOurs } from "./cells";
-import { answersOf, guarded } from "./text-cells";
+import { answersOf, guarded } from "./notebook-answers";
 
 const roundKey = ([cell, panel]: PanelKey): string => `${TICK_PREFIX}${cell}:${panel}`;
 

@@ -2,22 +2,21 @@
 import * as vscode from "vscode";
 import { keyOfGuess, toSaved } from "../../shared/verdict";
 import type { FrameStarted, OpenExplanation, Prediction, TextRequest, TextState } from "../contract";
-import { type CellAnswer, moveAnswers, readAnswers, saveAnswer } from "./answers";
+import { type CellAnswer, moveAnswers, saveAnswer } from "./answers";
 import { codeCells, headingsOf, idOf, isCode, isOurs, isOwnLesson, keyOf, markersOf, textOf } from "./cells";
 import {
   explanationKey, explanationOf, explanationStateOf, hideClosedOutputs, isClosed, showExplainingCode,
 } from "./explanations";
 import { asksForPrediction, gameExplainedBy, hasReadersResult, predictionAnsweredBy } from "./lesson-answers";
 import { exerciseIn } from "./lesson-files";
+import { type Answers, answersOf, guarded } from "./notebook-answers";
 import { openAt } from "./opening";
 import { runWithoutScrolling } from "./verdicts";
 import { courseOf } from "./workspace";
 
-const warned = new Set<string>();
 /** The experiments whose verdict has to wait for their result. */
 const running = new WeakSet<vscode.NotebookCell>();
 
-type Answers = Record<string, CellAnswer>;
 /** Sends a text its state. `fresh` has the guess that was just made, which may have failed to save. */
 type Send = (to: vscode.NotebookCell, fresh?: Answers) => void;
 
@@ -101,8 +100,6 @@ export function hideExplainingOutputs(): vscode.Disposable {
     vscode.window.onDidChangeVisibleNotebookEditors((editors) => editors.forEach(({ notebook }) => update(notebook))),
   );
 }
-
-export const answersOf = ({ uri }: vscode.NotebookDocument): Answers => guarded(() => readAnswers(uri.fsPath)) ?? {};
 
 export function followRenames(): vscode.Disposable {
   return vscode.workspace.onDidRenameFiles(({ files }) => {
@@ -215,16 +212,4 @@ async function follow(notebook: vscode.NotebookDocument, href: string, text: str
   const uri = vscode.Uri.joinPath(notebook.uri, "..", path);
   if (path.endsWith(".ipynb")) await openAt(uri, [anchor ?? text]);
   else await vscode.commands.executeCommand("markdown.showPreview", uri.with({ fragment: anchor }));
-}
-
-/** Without its file the course still works, so the reader is told once. */
-export function guarded<Result>(action: () => Result): Result | undefined {
-  try {
-    return action();
-  } catch (error) {
-    const message = `Your answers aren't being saved. ${(error as Error).message}`;
-    if (!warned.has(message)) void vscode.window.showWarningMessage(message);
-    warned.add(message);
-    return undefined;
-  }
 }
