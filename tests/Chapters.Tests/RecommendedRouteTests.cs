@@ -16,14 +16,14 @@ public sealed partial class RecommendedRouteTests
     private static IEnumerable<string> OptionalChapters => Stops.Where(IsOptional);
 
     [Fact]
-    public void Parts_AreTheReadmesTables_AndHaveEveryChapterByNumber()
+    public void Parts_AreInTheReadmesTable_AndHaveEveryChapterByNumber()
     {
         var readme = File.ReadAllText(Path.Combine(Book.Root, "README.md"));
 
-        var tables = readme.Split("| Chapter |").Skip(1).Select(table => LinksIn(table, ChapterRow()));
+        var parts = readme.Split("| **Part ").Skip(1).Select(rows => LinksIn(rows, ChapterRow()));
         var marked = readme.Split('\n').Where(row => row.Contains(", optional |"));
 
-        Assert.Equal(CoursePart.All.Select(part => part.Chapters), tables);
+        Assert.Equal(CoursePart.All.Select(part => part.Chapters), parts);
         Assert.Equal(OptionalChapters, marked.SelectMany(row => LinksIn(row, ChapterRow())));
         Assert.All(CoursePart.All, part => Assert.Contains(part.Title, readme));
         Assert.Equal(Book.Chapters.Select(row => row.Data), Entries.Select(entry => entry.File));

@@ -51,7 +51,7 @@ public sealed class IncidentTests
     [Trait("Runs", "InCi")]
     public async Task Readme_ShowsARealFailure() => Assert.Contains(
         (await Verdict.OfAsync(BrokenOn("Sqlite"), 4)).Message.ReplaceLineEndings("\n"),
-        File.ReadAllText(PathOf("../../README.md")));
+        File.ReadAllText(PathOf("README.md")));
 
     [Theory]
     [Trait("Runs", "InFull")]
