@@ -1,29 +1,49 @@
-using System.Text.RegularExpressions;
 using System.Xml.Linq;
 
 namespace Chapters.Tests.Documents;
 
-/// <summary>The picture in docs/architecture.md is that of the project files.</summary>
-public sealed partial class ArchitectureTests
+/// <summary>What docs/architecture.md says is true of the project files.</summary>
+public sealed class ArchitectureTests
 {
     private static readonly string Document = File.ReadAllText(Path.Combine(Book.Root, "docs", "architecture.md"));
 
     private static readonly string[] Projects =
         [.. Directory.EnumerateFiles(Path.Combine(Book.Root, "src"), "*.csproj", SearchOption.AllDirectories).Order(StringComparer.Ordinal)];
 
-    [Fact]
-    public void Arrows_AreTheProjectReferences()
+    [Theory]
+    [InlineData("Core")]
+    [InlineData("Fundamentals", "Analyzers", "Core")]
+    [InlineData("Controls")]
+    [InlineData("Notebooks", "Controls")]
+    [InlineData("Kernel", "Notebooks")]
+    public void References_OfTheCoreAndTheHost_PointOneWay(string name, params string[] expected)
     {
-        var references = Projects.SelectMany(project => XDocument.Load(project).Descendants("ProjectReference")
-            .Select(reference => $"{ShortName(project)} --> {ShortName(reference.Attribute("Include")!.Value)}"));
-        var arrows = Arrow().Matches(Document).Select(match => match.Value.Trim()).Where(arrow => Projects.Select(ShortName).Contains(arrow.Split(' ')[0]));
+        var project = Projects.Single(path => ShortName(path) == name);
 
-        Assert.Equal(references.Order(StringComparer.Ordinal), arrows.Order(StringComparer.Ordinal));
+        Assert.Equal(expected, ReferencesOf(project).Select(ShortName).Order(StringComparer.Ordinal));
     }
 
     [Fact]
-    public void Table_HasEveryProject() => Assert.All(Projects, project =>
-        Assert.Matches($"(?m)^\\| \\[?{Regex.Escape(Path.GetFileNameWithoutExtension(project))}[\\] ]", Document));
+    public void References_FromALibraryToATool_AreOnlyThatToControls()
+    {
+        var references =
+            from project in Projects
+            where !IsTool(project) && ShortName(project) != "Cli"
+            from reference in ReferencesOf(project).Where(IsTool)
+            select $"{ShortName(project)} to {ShortName(reference)}";
+
+        Assert.Equal(["Exercises to Controls"], references);
+    }
+
+    [Fact]
+    public void Tables_HaveEveryFolder()
+    {
+        var source = Path.Combine(Book.Root, "src");
+        var tools = Path.Combine(source, "Tools");
+        var folders = Directory.GetDirectories(source).Except([tools]).Concat(Directory.GetDirectories(tools));
+
+        Assert.All(folders, folder => Assert.Contains($"\n| [{Path.GetFileName(folder)}](", Document));
+    }
 
     /// <summary>The examples are tested where their files are, and read in the document.</summary>
     [Theory]
@@ -42,6 +62,9 @@ public sealed partial class ArchitectureTests
     private static string ShortName(string project) => Path.GetFileNameWithoutExtension(project.Replace('\\', '/'))
         .Replace("Fundamentals.", "").Replace("Shop.", "");
 
-    [GeneratedRegex("^ +[A-Z][A-Za-z]+ --> [A-Z][A-Za-z]+$", RegexOptions.Multiline, 1000)]
-    private static partial Regex Arrow();
+    private static bool IsTool(string project) => project.Replace('\\', '/').Contains("/Tools/Fundamentals.");
+
+    private static IEnumerable<string> ReferencesOf(string project) => XDocument.Load(project)
+        .Descendants("ProjectReference")
+        .Select(reference => reference.Attribute("Include")!.Value);
 }
