@@ -64,6 +64,8 @@ internal sealed class AimedSearch
 
     public SearchRuns Runs { get; }
 
+    public SearchOptions Options => Runs.Options;
+
     public int Seeds { get; }
 
     /// <summary>Gets the factor by which every phase's budget grows when the caller asks for more seeds.</summary>
@@ -89,7 +91,7 @@ internal sealed class AimedSearch
 
     /// <summary>Gets the nodes whose clock may be wrong, and which have read it in any run so far.</summary>
     public List<string> ClockReaders =>
-        Scale.MaxClockError > TimeSpan.Zero ? [.. Baseline.Trace.Nodes.Where(Runs.Coverage.HasReadClock)] : [];
+        Scale.MaxClockError > TimeSpan.Zero ? [.. Baseline.Trace.Nodes.Where(Runs.Tally.Coverage.HasReadClock)] : [];
 
     public RandomStream Random { get; } = new(seed: 1, "aimed search");
 
@@ -100,7 +102,7 @@ internal sealed class AimedSearch
     {
         foreach (var phase in Phases)
         {
-            if (Runs.Failed is not null)
+            if (Runs.Tally.Failed is not null)
                 return;
             phase.Run();
         }

@@ -9,23 +9,23 @@ internal static class CalmRun
     private const int RerunsForCounter = 3;
 
     /// <summary>Returns the first run, which has a failure if the design doesn't even work without faults.</summary>
-    public static Trial Check(SearchRuns runs)
+    public static Trial Check(ScenarioRunner runner)
     {
         var firstGoals = new GoalHistory();
-        var first = RunWatched(runs, firstGoals);
+        var first = RunWatched(runner, firstGoals);
         var sim = first.Simulation;
         ModelChecks.RequireClientsInside(sim);
 
         // The second run could change the objects that the first one's messages share with it.
         var firstFacts = FactsOf(sim).ToList();
-        if (first.Failure is not null && !PassesWithMoreTime(first, runs))
+        if (first.Failure is not null && !PassesWithMoreTime(first, runner))
             return first;
         var secondGoals = new GoalHistory();
-        var second = RunWatched(runs, secondGoals);
+        var second = RunWatched(runner, secondGoals);
         RequireOwnNodes(sim, second.Simulation);
         var secondFacts = FactsOf(second.Simulation).ToList();
         RequireSameFacts(firstFacts, secondFacts);
-        RequireNoCounter(firstFacts, secondFacts, runs);
+        RequireNoCounter(firstFacts, secondFacts, runner);
         if (second.Failure != first.Failure || second.Simulation.EventCount != sim.EventCount)
             throw KeepsState("The same run went differently.");
         if (!firstGoals.Values.SequenceEqual(secondGoals.Values))
@@ -40,16 +40,17 @@ internal static class CalmRun
     public static bool ServesNobody(Simulation sim) =>
         sim.Clients.Any(client => client.IsServed is false) && !sim.Clients.Any(client => client.IsServed is true);
 
-    private static Trial RunWatched(SearchRuns runs, GoalHistory goals) => runs.Run(seed: 0, FaultSchedule.Empty, sim =>
-    {
-        sim.RecordState();
-        sim.GoalObserver = goals;
-    });
+    private static Trial RunWatched(ScenarioRunner runner, GoalHistory goals) =>
+        runner.Run(seed: 0, FaultSchedule.Empty, sim =>
+        {
+            sim.RecordState();
+            sim.GoalObserver = goals;
+        });
 
     // Even without faults, a run can end in the middle of a job.
-    private static bool PassesWithMoreTime(Trial failed, SearchRuns runs) =>
+    private static bool PassesWithMoreTime(Trial failed, ScenarioRunner runner) =>
         failed.Simulation is { StoppedOnTime: true, Trace.Invariants: { HasGoals: true, IsHarmed: false } } sim
-        && runs.Run(seed: 0, new FaultSchedule { RunLength = sim.Now }).Failure is null;
+        && runner.Run(seed: 0, new FaultSchedule { RunLength = sim.Now }).Failure is null;
 
     private static IEnumerable<string> FactsOf(Simulation sim)
     {
@@ -84,12 +85,12 @@ internal static class CalmRun
     }
 
     // A long number may be a counter, or a part of a GUID that happens to have no letter. Only a counter stays one.
-    private static void RequireNoCounter(List<string> first, List<string> second, SearchRuns runs)
+    private static void RequireNoCounter(List<string> first, List<string> second, ScenarioRunner runner)
     {
         var suspects = ChangedNumbers(first, second).ToList();
         for (var rerun = 0; rerun < RerunsForCounter && suspects.Count > 0; rerun++)
         {
-            var later = FactsOf(RunWatched(runs, new GoalHistory()).Simulation);
+            var later = FactsOf(RunWatched(runner, new GoalHistory()).Simulation);
             suspects = [.. suspects.Intersect(ChangedNumbers(first, later))];
         }
 

@@ -169,7 +169,8 @@ internal sealed class FailureShrinker(SearchRuns runs, Trial failed)
         return scheduled with { Fault = scheduled.Fault.AimAtResponseTo(name, number) };
     }
 
-    private Trial Record(IEnumerable<ScheduledFault> faults) => runs.Record(_original.Seed, ScheduleOf(faults));
+    private Trial Record(IEnumerable<ScheduledFault> faults) =>
+        runs.Run(_original.Seed, ScheduleOf(faults), static sim => sim.RecordState());
 
     private FaultSchedule ScheduleOf(IEnumerable<ScheduledFault> faults) =>
         new(faults) { RunLength = _original.Schedule.RunLength, IgnoredRules = _original.Schedule.IgnoredRules };

@@ -99,15 +99,15 @@ internal sealed class FarFuture(AimedSearch search)
     }
 
     private Trial WaitWithoutFaults(TimeSpan length) =>
-        search.Runs.RunBeyondDesign(search.ScheduleOf(), sim => sim.Effects.PostponeCalm(length));
+        search.Runs.Probes.RunBeyondDesign(search.ScheduleOf(), sim => sim.Effects.PostponeCalm(length));
 
     private TimeSpan ReachWith(ScheduledFault[] faults)
     {
         // It takes several such runs to try one late message, so a scope's budget must pay for more than one.
-        var eventsInScope = (long?)(search.Runs.Scope?.EventsPerPhase * search.Effort / 2);
+        var eventsInScope = (long?)(search.Options.Scope?.EventsPerPhase * search.Effort / 2);
         var maxEvents = Math.Min(MaxEventsFor(search.Baseline), eventsInScope ?? long.MaxValue);
         var overtime = new ExtraTime(Farthest, maxEvents, IsDone: sim => sim.EventCount >= maxEvents);
-        var probe = search.Runs.RunOn(seed: 1, new FaultSchedule(faults), search.Scale.CalmLength, overtime);
+        var probe = search.Runs.Probes.RunOn(seed: 1, new FaultSchedule(faults), search.Scale.CalmLength, overtime);
         if (probe?.Simulation is not { } extended)
             return TimeSpan.Zero;
 

@@ -23,7 +23,8 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
 
     /// <summary>Says whether a crash could interrupt a node's work or wipe its memory.</summary>
     public bool HasWork(string name) =>
-        NodeNamed(name) is { } node && (node.Service is not { IsDurable: true } || runs.Coverage.HasWaited(name));
+        NodeNamed(name) is { } node
+        && (node.Service is not { IsDurable: true } || runs.Tally.Coverage.HasWaited(name));
 
     /// <summary>Crashes a node once it has taken a step, and sent that step's messages.</summary>
     public static ScheduledFault CrashAfter(Target step, TimeSpan downtime) =>
@@ -82,7 +83,7 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
     // Most code treats these statuses like those of Errors, so they're only worth trying as single faults.
     private IEnumerable<ScheduledFault> OtherStatuses(Target message, TimeSpan period)
     {
-        if (!runs.Allows(FaultKind.Error) || !CanFail(message) || !IsHttp(message))
+        if (!runs.Options.Allows(FaultKind.Error) || !CanFail(message) || !IsHttp(message))
             yield break;
         var (_, from, to, name) = message.Series;
 
@@ -116,7 +117,7 @@ internal sealed class FaultMenu(Simulation baseline, TimeScale scale, SearchRuns
     private List<ScheduledFault> For(Target target, TimeSpan[] lengths, TimeSpan outage)
     {
         var faults = target.IsMessage ? ForMessage(target, lengths, outage) : ForStep(target, lengths, outage);
-        return [.. faults.Where(runs.Allows)];
+        return [.. faults.Where(runs.Options.Allows)];
     }
 
     private IEnumerable<ScheduledFault> ForMessage(Target message, TimeSpan[] lengths, TimeSpan outage)

@@ -22,7 +22,7 @@ public sealed class FaultSearch
         _runs = runs;
         _scenarioCode = scenarioCode;
         _returnsFailure = returnsFailure;
-        _shown = CalmRun.Check(runs);
+        _shown = CalmRun.Check(runs.Runner);
     }
 
     /// <summary>Gets what went wrong, or null if every run passed.</summary>
@@ -35,7 +35,7 @@ public sealed class FaultSearch
     public IReadOnlyList<string> Doubts { get; private set; } = [];
 
     /// <summary>Gets the last seed that ran, which is the failing one if there is one. Seed 0 has no faults.</summary>
-    public ulong Seed => _runs.LastSeed;
+    public ulong Seed => _runs.Tally.LastSeed;
 
     /// <summary>Gets the faults that the failure needs, or none if every run passed.</summary>
     public FaultSchedule Schedule => _shown.Schedule;
@@ -43,13 +43,13 @@ public sealed class FaultSearch
     /// <summary>Gets the shrunken failing run with its nodes' states, or the run without faults if none failed.</summary>
     public Trace Trace => _shown.Simulation.Trace;
 
-    internal int RunCount => _runs.Count;
+    internal int RunCount => _runs.Tally.Count;
 
     /// <summary>Gets the report's sentences that limit what its verdict means, which its picture repeats.</summary>
     internal IReadOnlyList<string> Caveats { get; private set; } = [];
 
     /// <summary>Gets the lines of a pass's report that say how its runs ended.</summary>
-    internal IEnumerable<string> EndingLines => _runs.Coverage.Endings.Describe();
+    internal IEnumerable<string> EndingLines => _runs.Tally.Coverage.Endings.Describe();
 
     /// <summary>Gets how many faults of each requested kind began during the search. A 0 means it wasn't tested.</summary>
     public IReadOnlyDictionary<FaultKind, int> Exercised => _exercised;
@@ -83,7 +83,7 @@ public sealed class FaultSearch
         [CallerArgumentExpression(nameof(scenario))] string scenarioCode = "Scenario")
     {
         AsyncVoid.Refuse(scenario, AsyncVoid.ScenarioAdvice);
-        var runs = new SearchRuns(ReturningNull(scenario), without ?? [], new SearchStatus(), cancellationToken);
+        var runs = CreateRuns(ReturningNull(scenario), without, cancellationToken);
         return RunQuietly(runs, () =>
             new FaultSearch(runs, scenarioCode, returnsFailure: false).Search(faults, seeds, nameof(scenario)));
     }
@@ -96,7 +96,7 @@ public sealed class FaultSearch
         [CallerArgumentExpression(nameof(scenario))] string scenarioCode = "Scenario")
     {
         ArgumentNullException.ThrowIfNull(scenario);
-        var runs = new SearchRuns(scenario, without ?? [], new SearchStatus(), cancellationToken);
+        var runs = CreateRuns(scenario, without, cancellationToken);
         return RunQuietly(runs, () =>
             new FaultSearch(runs, scenarioCode, returnsFailure: true).Search(faults, seeds, nameof(scenario)));
     }
@@ -110,7 +110,7 @@ public sealed class FaultSearch
     public Simulation Replay(Action<Simulation> scenario)
     {
         AsyncVoid.Refuse(scenario, AsyncVoid.ScenarioAdvice);
-        var sim = SearchRuns.Create(_shown.Seed, Schedule);
+        var sim = ScenarioRunner.Create(_shown.Seed, Schedule);
         sim.RecordState();
         scenario(sim);
         if (sim.Violation is not null)
@@ -151,25 +151,30 @@ public sealed class FaultSearch
     public override string ToString() => Failure is null ? _report : FailureReport.WithException(_report, _shown);
 
     /// <summary>Silently repeats the run of <see cref="Trace"/>, in a simulation that the caller prepares.</summary>
-    internal Simulation Repeat(Action<Simulation> prepare) => _runs.Play(_shown.Seed, Schedule, prepare).Simulation;
+    internal Simulation Repeat(Action<Simulation> prepare) =>
+        _runs.Runner.Play(_shown.Seed, Schedule, prepare).Simulation;
 
     /// <summary>Replays a telling run with a fault that the design survived, or returns null if there is none.</summary>
     internal Simulation? ReplaySurvivedFault() => SurvivedFault.Replay(_runs);
 
     /// <summary>Runs one of a check's searches. A pass leaves the count in view, for the next to continue.</summary>
     internal static FaultSearch RunInCheck(
-        Action<Simulation> scenario, SearchStatus status, int? seeds, IReadOnlyCollection<FaultKind>? without = null,
-        bool isRepair = false)
+        Action<Simulation> scenario, SearchStatus status, int? seeds, SearchOptions options)
     {
-        var runs = new SearchRuns(ReturningNull(scenario), without ?? [], status, CancellationToken.None)
-        {
-            IsForCheck = true,
-            IsForRepair = isRepair,
-        };
+        var runner = new ScenarioRunner(ReturningNull(scenario), CancellationToken.None);
+        var runs = new SearchRuns(runner, options, status);
         return RunQuietly(runs, Search, keepsCount: true);
 
         FaultSearch Search() =>
             new FaultSearch(runs, "Scenario", returnsFailure: false).Search(faults: null, seeds, nameof(scenario));
+    }
+
+    private static SearchRuns CreateRuns(
+        Func<Simulation, string?> scenario, IReadOnlyCollection<FaultKind>? without,
+        CancellationToken cancellationToken)
+    {
+        var options = new SearchOptions { Without = without ?? [] };
+        return new SearchRuns(new ScenarioRunner(scenario, cancellationToken), options, new SearchStatus());
     }
 
     private static Func<Simulation, string?> ReturningNull(Action<Simulation> scenario) => sim =>
@@ -195,7 +200,7 @@ public sealed class FaultSearch
                 SearchStatus.Clear();
             var (run, printed) = result switch
             {
-                null => ("The last run", runs.Printed),
+                null => ("The last run", runs.Runner.Printed),
                 { Failure: null } => ("The run without faults", result._shown.Printed),
                 _ => ("The failing run", result._shown.Printed),
             };
@@ -244,7 +249,7 @@ public sealed class FaultSearch
         var search = new AimedSearch(_runs, calm, seeds);
         search.Run();
         CountFaults(requested: Enum.GetValues<FaultKind>());
-        if (_runs.Failed is not { } failed)
+        if (_runs.Tally.Failed is not { } failed)
         {
             Doubts = [.. new DoubtFinder(_runs, calm, _returnsFailure).OfAimed(search)];
             var report = new PassReport(_runs, calm, Doubts) { LimitOnDelays = search.FarFuture.Limit };
@@ -254,7 +259,7 @@ public sealed class FaultSearch
         }
 
         _shown = new FailureShrinker(_runs, failed).ShrinkAimed();
-        return WithLateRecovery(FailureReport.OfAimed(_shown, _runs.Count), calm);
+        return WithLateRecovery(FailureReport.OfAimed(_shown, _runs.Tally.Count), calm);
     }
 
     private string RunNemesis(Simulation calm, NemesisOptions faults, int? seeds)
@@ -262,7 +267,7 @@ public sealed class FaultSearch
         var search = new NemesisSearch(_runs, calm, faults);
         search.Run(seeds ?? NemesisSearch.UsualSeeds);
         CountFaults(requested: faults.Kinds);
-        if (_runs.Failed is not { } failed)
+        if (_runs.Tally.Failed is not { } failed)
         {
             Doubts = [.. new DoubtFinder(_runs, calm, _returnsFailure).OfAnySearch()];
             var report = new PassReport(_runs, calm, Doubts);
@@ -286,7 +291,7 @@ public sealed class FaultSearch
     {
         foreach (var kind in Enum.GetValues<FaultKind>())
         {
-            var count = _runs.Coverage.CountOf(kind);
+            var count = _runs.Tally.Coverage.CountOf(kind);
             if (count > 0 || requested.Contains(kind))
                 _exercised[kind] = count;
         }

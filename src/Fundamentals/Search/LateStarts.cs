@@ -13,7 +13,7 @@ internal sealed class LateStarts(AimedSearch search)
 
     /// <summary>Gets the visits of the users who may start later.</summary>
     public IEnumerable<Visit> Movable => _activity.Visits
-        .Where(_ => search.Runs.Allows(FaultKind.LateStart))
+        .Where(_ => search.Options.Allows(FaultKind.LateStart))
         .Where(visit => search.Baseline.Assumptions.MayStartLate(visit.User));
 
     /// <summary>Gets who is behind each step of the run without faults.</summary>

@@ -7,8 +7,8 @@ internal sealed class NemesisSearch(SearchRuns runs, Simulation calm, NemesisOpt
 
     public NemesisOptions Options { get; } = WidenToRun(given, calm.Now) with
     {
-        Kinds = [.. given.Kinds.Where(runs.Allows)],
-        MaxDuplicateDelay = runs.Allows(FaultKind.Duplicate) ? given.MaxDuplicateDelay : TimeSpan.Zero,
+        Kinds = [.. given.Kinds.Where(runs.Options.Allows)],
+        MaxDuplicateDelay = runs.Options.Allows(FaultKind.Duplicate) ? given.MaxDuplicateDelay : TimeSpan.Zero,
     };
 
     /// <summary>Chooses about ten faults for a run, each lasting up to a fifth of it.</summary>
@@ -37,7 +37,7 @@ internal sealed class NemesisSearch(SearchRuns runs, Simulation calm, NemesisOpt
 
     public void Run(int seeds)
     {
-        for (var seed = 1UL; seed <= (ulong)seeds && runs.Failed is null; seed++)
+        for (var seed = 1UL; seed <= (ulong)seeds && runs.Tally.Failed is null; seed++)
         {
             var schedule = new FaultSchedule(Generate(seed, calm, Options));
 

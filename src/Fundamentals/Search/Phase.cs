@@ -25,7 +25,7 @@ internal abstract class Phase(AimedSearch search)
 
     /// <summary>Gets the events that a scope lets it spend.</summary>
     protected double EventsInScope =>
-        (search.Runs.Scope?.EventsPerPhase ?? double.PositiveInfinity) * Shares * search.Effort;
+        (search.Options.Scope?.EventsPerPhase ?? double.PositiveInfinity) * Shares * search.Effort;
 
     protected AimedSearch Search => search;
 
@@ -40,15 +40,15 @@ internal abstract class Phase(AimedSearch search)
         var canAffordNoRun = FewestRuns == 0 && search.Baseline.EventCount > EventsInScope;
         if (canAffordNoRun)
             return;
-        var costBefore = search.Runs.Cost;
+        var costBefore = search.Runs.Runner.Cost;
         foreach (var _ in Trials())
         {
             RunCount++;
-            var cost = search.Runs.Cost - costBefore;
+            var cost = search.Runs.Runner.Cost - costBefore;
             var isTooCostly = cost > EventsInScope || cost > MaxEvents * search.Effort;
             var isSpent = RunCount > MaxRuns || (isTooCostly && RunCount >= FewestRuns);
             IsSample |= isSpent;
-            if (search.Runs.Failed is not null || isSpent)
+            if (search.Runs.Tally.Failed is not null || isSpent)
                 return;
         }
     }
@@ -75,7 +75,7 @@ internal abstract class Phase(AimedSearch search)
 
     /// <summary>Runs each schedule, unless the caller has left out one of its kinds of fault.</summary>
     protected IEnumerable<Trial> TryEach(IEnumerable<ScheduledFault[]> schedules) =>
-        schedules.Where(faults => faults.All(search.Runs.Allows)).Select(faults => search.Try(faults));
+        schedules.Where(faults => faults.All(search.Options.Allows)).Select(faults => search.Try(faults));
 
     /// <summary>Keeps every item if there are few enough, and otherwise an evenly spaced sample.</summary>
     protected List<T> AtMost<T>(int count, IEnumerable<T> items)

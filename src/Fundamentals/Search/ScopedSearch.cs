@@ -16,12 +16,8 @@ internal sealed class ScopedSearch
         Func<Simulation, string?> scenario, Simulation calm, SearchScope scope, IReadOnlyList<FaultKind> without,
         int effort)
     {
-        _runs = new SearchRuns(scenario, without, new SearchStatus(), CancellationToken.None)
-        {
-            IsForCheck = true,
-            IsForRepair = true,
-            Scope = scope,
-        };
+        var options = SearchOptions.Quick with { Without = without, Scope = scope };
+        _runs = new SearchRuns(new ScenarioRunner(scenario, CancellationToken.None), options, new SearchStatus());
         Quietly(() =>
         {
             _search = new AimedSearch(_runs, calm, seeds: effort * AimedSearch.UsualSeedsFor(calm));
@@ -29,18 +25,18 @@ internal sealed class ScopedSearch
         });
     }
 
-    public bool HasFailed => _runs.Failed is not null;
+    public bool HasFailed => _runs.Tally.Failed is not null;
 
-    public int RunCount => _runs.Count;
+    public int RunCount => _runs.Tally.Count;
 
     /// <summary>Gets the reasons to think that a pass has left a rule or some code untried.</summary>
     public IEnumerable<string> Doubts =>
-        _search!.Starts.Doubts.Concat(_runs.Coverage.Doubts).Append(_runs.Hangs?.Doubt).OfType<string>();
+        _search!.Starts.Doubts.Concat(_runs.Tally.Coverage.Doubts).Append(_runs.Hangs?.Doubt).OfType<string>();
 
     /// <summary>Returns the failing run, with only the faults that it needs.</summary>
     public Trial Shrink()
     {
-        var shrunk = _runs.Failed!;
+        var shrunk = _runs.Tally.Failed!;
         Quietly(() => shrunk = new FailureShrinker(_runs, shrunk).ShrinkAimed());
         return shrunk;
     }

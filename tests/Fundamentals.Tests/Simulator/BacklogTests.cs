@@ -65,6 +65,6 @@ public sealed class BacklogTests
     private static Simulation CreateRun(FaultKind kind)
     {
         var fault = kind is FaultKind.Pause ? Fault.Pause("follower") : Fault.Hold(["leader"], ["follower"]);
-        return SearchRuns.Create(seed: 1, new FaultSchedule(new ScheduledFault(fault, TimeSpan.Zero, Outage)));
+        return ScenarioRunner.Create(seed: 1, new FaultSchedule(new ScheduledFault(fault, TimeSpan.Zero, Outage)));
     }
 }

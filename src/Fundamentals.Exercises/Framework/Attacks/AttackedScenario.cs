@@ -8,7 +8,7 @@ namespace Fundamentals.Exercises.Attacks;
 internal sealed class AttackedScenario
 {
     private readonly Action<Simulation> _scenario;
-    private readonly SearchRuns _runs;
+    private readonly ScenarioRunner _runner;
     private readonly LongWaits _waits = new();
     private readonly Variants _variants;
     private readonly SharedVariables _outside;
@@ -18,7 +18,7 @@ internal sealed class AttackedScenario
         Code = variant == 0 ? code : $"NetworkAttack.Variant({variant}, {code})";
         _variants = new Variants(variant);
         _scenario = sim => _variants.Run(scenario, sim);
-        _runs = new SearchRuns(Play, without: [], new SearchStatus(), CancellationToken.None);
+        _runner = new ScenarioRunner(Play, CancellationToken.None);
         _outside = new SharedVariables(scenario);
         var calm = RunWithoutFaults();
         if (_waits.IgnoreEndless(calm.Simulation))
@@ -72,18 +72,19 @@ internal sealed class AttackedScenario
     public ScenarioRun Run(IEnumerable<ScheduledFault> faults, Action<Simulation>? prepare)
     {
         var schedule = new FaultSchedule(faults) { RunLength = _waits.ScenarioLength };
-        var trial = _runs.Run(seed: 0, schedule, prepare);
+        var trial = _runner.Run(seed: 0, schedule, prepare);
 
         // Thousands of further retries would only bury the story.
         if (_waits.HasGivenUp && trial.Failure is null)
-            trial = _waits.Skip(() => _runs.Run(seed: 0, schedule, prepare));
+            trial = _waits.Skip(() => _runner.Run(seed: 0, schedule, prepare));
         return new ScenarioRun(trial with { Failure = trial.Failure ?? DescribeHang(trial) }, _waits.HasRunOn);
     }
 
     public ScopedSearch Search(SearchScope scope, IReadOnlyList<FaultKind> without, int effort) =>
         new(Play, Calm.Simulation, scope, without, effort);
 
-    public ScenarioRun Replay(Trial trial) => new(_runs.Record(trial.Seed, trial.Schedule), _waits.HasRunOn);
+    public ScenarioRun Replay(Trial trial) =>
+        new(_runner.Run(trial.Seed, trial.Schedule, static sim => sim.RecordState()), _waits.HasRunOn);
 
     private static string? FindMistake(Simulation calm) => calm switch
     {
@@ -97,7 +98,7 @@ internal sealed class AttackedScenario
         $"Declare “{variable}” inside the service that uses it. Outside the scenario, every server would share it, "
         + "it would survive every crash, and it would carry over from one run to the next.";
 
-    private string? FindFilledVariable() => _outside.FindFilledBy(() => _runs.Run(seed: 0, FaultSchedule.Empty));
+    private string? FindFilledVariable() => _outside.FindFilledBy(() => _runner.Run(seed: 0, FaultSchedule.Empty));
 
     private string? Play(Simulation sim)
     {
@@ -121,7 +122,7 @@ internal sealed class AttackedScenario
         Trial calm;
         try
         {
-            calm = Faults.CalmRun.Check(_runs);
+            calm = Faults.CalmRun.Check(_runner);
         }
         catch (InvalidOperationException difference) when (_outside.Changed is { } variable)
         {

@@ -17,7 +17,7 @@ internal sealed class RunCache
             return known;
         var eventsBefore = scenario.EventCount;
         var run = scenario.Run(faults, prepare: null);
-        Cost += SearchRuns.EventsPerSetup + scenario.EventCount - eventsBefore;
+        Cost += ScenarioRunner.EventsPerSetup + scenario.EventCount - eventsBefore;
         _runs.Add(key, run);
         return run;
     }

@@ -115,8 +115,8 @@ internal sealed class Examination<TDesign>(RepairIt<TDesign> exercise)
     private (ulong Seed, FaultSchedule Faults)? Search(TDesign design)
     {
         (ulong, FaultSchedule)? failedSwap = null;
-        var search = FaultSearch.RunInCheck(
-            PlayAndWatchSwaps, _status, exercise.Seeds, exercise.Without, isRepair: true);
+        var options = SearchOptions.Quick with { Without = exercise.Without };
+        var search = FaultSearch.RunInCheck(PlayAndWatchSwaps, _status, exercise.Seeds, options);
         return search.Failure is null ? failedSwap : (search.Seed, search.Schedule);
 
         void PlayAndWatchSwaps(Simulation sim)

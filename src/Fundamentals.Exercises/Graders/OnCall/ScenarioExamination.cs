@@ -161,7 +161,8 @@ internal sealed class ScenarioExamination(ScenarioExercise exercise, Action<Simu
     private FaultSearch Search(SignedCopyShop version)
     {
         _printed = new PrintedText();
-        return FaultSearch.RunInCheck(sim => Play(version, sim), _status, Seeds, LeftOut);
+        var options = new SearchOptions { Without = LeftOut, RecordsHandlers = false, FindsWeakSpots = false };
+        return FaultSearch.RunInCheck(sim => Play(version, sim), _status, Seeds, options);
     }
 
     private void Play(SignedCopyShop version, Simulation sim)
@@ -175,7 +176,7 @@ internal sealed class ScenarioExamination(ScenarioExercise exercise, Action<Simu
         {
             endless.Repeat = record =>
             {
-                var replay = SearchRuns.Create(sim.Seed, sim.Faults.Schedule);
+                var replay = ScenarioRunner.Create(sim.Seed, sim.Faults.Schedule);
                 record(replay);
                 scenario(replay, version.AddTo(replay));
             };

@@ -31,7 +31,7 @@ internal sealed class DelayStack(AimedSearch search, List<Target> chain)
     /// <summary>Stacks the delays of each caller, then of each user or job, and then of the whole design.</summary>
     public static IEnumerable<Trial> TryAll(AimedSearch search)
     {
-        if (!search.Runs.Allows(FaultKind.Delay))
+        if (!search.Options.Allows(FaultKind.Delay))
             return [];
         var activity = search.Starts.Activity;
         var messages = MessagesAtWork(search).ToList();

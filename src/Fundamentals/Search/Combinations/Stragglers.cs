@@ -22,7 +22,7 @@ internal sealed class Stragglers(AimedSearch search)
 
     public IEnumerable<Trial> Trials()
     {
-        if (!search.Runs.Allows(FaultKind.Delay))
+        if (!search.Options.Allows(FaultKind.Delay))
             return [];
 
         // If users start together, only the one that gets the lock goes on to release it, and that may be any of them.

@@ -45,7 +45,7 @@ internal sealed class Takeovers(AimedSearch search)
     private IEnumerable<(Target Request, ScheduledFault Holdup)> Holdups()
     {
         var workers = search.Baseline.Trace.Nodes.Where(search.Menu.HasWork).ToList();
-        if (workers.Count < 2 || !search.Runs.Allows(FaultKind.Crash))
+        if (workers.Count < 2 || !search.Options.Allows(FaultKind.Crash))
             return [];
         var requests = search.Targets
             .Where(target => target is { IsMessage: true, IsResponse: false } && workers.Contains(target.Node))
@@ -55,7 +55,7 @@ internal sealed class Takeovers(AimedSearch search)
         return
             from request in requests
             from holdup in HoldupsBefore(request).Index()
-            where search.Runs.Allows(holdup.Item)
+            where search.Options.Allows(holdup.Item)
             orderby _polls.Contains(request.Series), holdup.Index
             select (request, holdup.Item);
     }

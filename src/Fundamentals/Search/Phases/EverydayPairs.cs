@@ -14,7 +14,7 @@ internal sealed class EverydayPairs(AimedSearch search) : Phase(search)
 
     protected override IEnumerable<Trial> Trials()
     {
-        if (!Search.Runs.Allows(FaultKind.Loss))
+        if (!Search.Options.Allows(FaultKind.Loss))
             return [];
         var losses = AtMost(MaxLosses, MessagesWorthLosing());
         _isLarge = IsSample;

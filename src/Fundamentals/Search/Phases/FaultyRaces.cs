@@ -22,7 +22,7 @@ internal sealed class FaultyRaces(AimedSearch search) : Phase(search)
 
     protected override IEnumerable<Trial> Trials()
     {
-        var pairs = Pairs().Where(pair => pair.All(Search.Runs.Allows));
+        var pairs = Pairs().Where(pair => pair.All(Search.Options.Allows));
         var chosen = pairs.Take((int)(RunsForPairs * Search.Effort));
         return TryEach(chosen).Concat(new Stragglers(Search).Trials());
     }

@@ -33,7 +33,7 @@ internal sealed class LaggingNodes(AimedSearch search) : Phase(search)
     // A node misses a message, and the other nodes in use are down when a client's next request comes.
     private IEnumerable<ScheduledFault[]> OthersFail(Target missed)
     {
-        if (missed.IsResponse || !Search.Runs.Allows(FaultKind.Loss))
+        if (missed.IsResponse || !Search.Options.Allows(FaultKind.Loss))
             yield break;
         var loss = missed.Aim(FaultKind.Loss);
         var targets = Search.TargetsAfter(loss, since: TimeSpan.Zero);

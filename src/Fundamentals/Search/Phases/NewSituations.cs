@@ -13,9 +13,9 @@ internal sealed class NewSituations(AimedSearch search) : Phase(search)
     private const int ManyRoutes = 50_000;
     private const int FewRoutesPerSituation = 8;
 
-    // These runs are a search's longest, and a reader waits for a repair's check. A busy design still gets some runs.
-    private const int EventsForRepair = 20_000;
-    private const int FewestRunsForRepair = 150;
+    // These runs are a search's longest, so a quick search limits their events. A busy design still gets some runs.
+    private const int EventLimit = 20_000;
+    private const int FewestRunsDespiteLimit = 150;
 
     private readonly Behavior _latest = new(search.Menu);
     private readonly MoveMenu _menu = new(search);
@@ -33,8 +33,8 @@ internal sealed class NewSituations(AimedSearch search) : Phase(search)
     // It finds the pairs that no other phase aims at.
     protected override int Shares => 3;
 
-    private bool HasSpentEvents =>
-        Search.Runs.IsForRepair && RunCount >= FewestRunsForRepair && _eventCount >= EventsForRepair * Search.Effort;
+    private bool HasSpentEvents => Search.Options.LimitsSituationEvents
+        && RunCount >= FewestRunsDespiteLimit && _eventCount >= EventLimit * Search.Effort;
 
     /// <summary>Learns the situations in a run of any phase, unless an earlier run behaved in the same way.</summary>
     public void Observe(Simulation sim, ScheduledFault[] faults)

@@ -40,9 +40,10 @@ internal sealed class OtherOutages(AimedSearch search) : Phase(search)
 
     protected override int Budget => 800;
 
-    // A run that waits for its users might never end, and a check doesn't show what a pass depends on.
+    // A run that waits for its users might never end.
     private bool Applies =>
-        Scale.RunLength is not null && Search.Baseline.Assumptions.LongestFault is null && !Search.Runs.IsForCheck;
+        Scale.RunLength is not null && Search.Baseline.Assumptions.LongestFault is null
+        && Search.Options.FindsWeakSpots;
 
     protected override IEnumerable<Trial> Trials()
     {
@@ -64,7 +65,7 @@ internal sealed class OtherOutages(AimedSearch search) : Phase(search)
     };
 
     private bool IsOptional(Fault fault) =>
-        Search.Runs.Allows(fault.Kind) && !Search.Baseline.Assumptions.FaultsToSurvive.Contains(fault);
+        Search.Options.Allows(fault.Kind) && !Search.Baseline.Assumptions.FaultsToSurvive.Contains(fault);
 
     private IEnumerable<Trial> TryUntilWeak(Fault fault, int maxSteps)
     {
@@ -104,5 +105,10 @@ internal sealed class OtherOutages(AimedSearch search) : Phase(search)
         }
     }
 
-    private Trial Try(ScheduledFault outage) => Search.Runs.TryBeyondDesign(Search.ScheduleOf(outage));
+    private Trial Try(ScheduledFault outage)
+    {
+        var trial = Search.Runs.Probes.RunBeyondDesign(Search.ScheduleOf(outage));
+        Search.Runs.Tally.AddHandlers(trial);
+        return trial;
+    }
 }

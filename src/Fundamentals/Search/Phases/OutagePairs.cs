@@ -26,7 +26,7 @@ internal sealed class OutagePairs(AimedSearch search, IEnumerable<FaultKind> kin
 
     protected override IEnumerable<Trial> Trials()
     {
-        if (Permanent.Count == 0 || !_kinds.Any(Search.Runs.Allows))
+        if (Permanent.Count == 0 || !_kinds.Any(Search.Options.Allows))
             return [];
         return InTurns([FaultsBeforeOutages(), InTurns(Permanent.Select(FaultsAfter))]).Select(Try);
     }
@@ -56,7 +56,7 @@ internal sealed class OutagePairs(AimedSearch search, IEnumerable<FaultKind> kin
         TargetFinder.Find(Search.Runs.Run(seed: 1, Search.ScheduleOf(fault)).Simulation, since, TimeSpan.MaxValue);
 
     private IEnumerable<Aim> AimsAt(Target target, ScheduledFault? outage) => Search.Menu.SinglesFor(target)
-        .Where(single => _kinds.Contains(single.Fault.Kind) && Search.Runs.Allows(single))
+        .Where(single => _kinds.Contains(single.Fault.Kind) && Search.Options.Allows(single))
         .Select((single, place) => new Aim(target, single, place, outage));
 
     // Retries and polls would crowd out the few messages that are sent only once.

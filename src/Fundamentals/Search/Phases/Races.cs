@@ -20,7 +20,7 @@ internal sealed class Races(AimedSearch search) : Phase(search)
 
     protected override IEnumerable<Trial> Trials()
     {
-        if (!Search.Runs.Allows(FaultKind.LateStart))
+        if (!Search.Options.Allows(FaultKind.LateStart))
             return [];
         var starts = Search.Starts;
         var visits = AtMost(MaxUsers, starts.Movable);

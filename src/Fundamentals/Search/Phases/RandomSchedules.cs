@@ -18,7 +18,7 @@ internal sealed class RandomSchedules(AimedSearch search) : Phase(search)
     {
         IsSample = true;
         var nemesis = NemesisSearch.SpreadOver(Scale.CalmLength);
-        nemesis = nemesis with { Kinds = [.. nemesis.Kinds.Where(Search.Runs.Allows)] };
+        nemesis = nemesis with { Kinds = [.. nemesis.Kinds.Where(Search.Options.Allows)] };
         var nodes = Search.Baseline.Trace.Nodes;
         for (var seed = 1UL; seed <= (ulong)Search.Seeds; seed++)
         {
@@ -67,7 +67,7 @@ internal sealed class RandomSchedules(AimedSearch search) : Phase(search)
             .Select(message => Fault.PartitionOneWay([message.Node], [message.Receiver]))
             .Distinct()
             .Select(cut => new ScheduledFault(cut, TimeSpan.Zero, Scale.Outage))
-            .Where(Search.Runs.Allows)
+            .Where(Search.Options.Allows)
             .ToList();
         var chosen = cuts.Count <= FewLinks ? cuts : cuts.OrderBy(_ => Search.Random.NextDouble()).Take(SampledCuts);
         return chosen.Select(cut => Search.Try([cut], seed));

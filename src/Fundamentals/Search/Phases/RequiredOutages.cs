@@ -16,8 +16,9 @@ internal sealed class RequiredOutages(AimedSearch search) : Phase(search)
     public override string Name => "permanent faults";
 
     /// <summary>Gets the faults that it tries.</summary>
-    public List<Fault> Faults { get; } = search.Runs.Scope?.Permanent.ToList()
-        ?? [.. search.Baseline.Assumptions.FaultsToSurvive.Distinct().Where(fault => search.Runs.Allows(fault.Kind))];
+    public List<Fault> Faults { get; } = search.Options.Scope?.Permanent.ToList()
+        ?? [.. search.Baseline.Assumptions.FaultsToSurvive.Distinct()
+            .Where(fault => search.Options.Allows(fault.Kind))];
 
     /// <summary>Gets the users whom one of those faults has left without an answer.</summary>
     public HashSet<string> Unanswered { get; } = [];
@@ -34,7 +35,7 @@ internal sealed class RequiredOutages(AimedSearch search) : Phase(search)
         // A fault in the middle of the work makes a better picture than one that was always there, but a short search
         // may not get beyond its first few starts.
         var steps = AtMost(MaxSteps, _outages.StepsOf(fault));
-        var firstSteps = Search.Runs.Scope is null ? steps : steps.Take(1);
+        var firstSteps = Search.Options.Scope is null ? steps : steps.Take(1);
         return firstSteps.Union(Scale.Milestones).Union(steps)
             .Select(start => Try(seed: 1, new ScheduledFault(fault, start)));
     }

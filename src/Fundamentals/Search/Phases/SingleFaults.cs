@@ -102,7 +102,8 @@ internal sealed class SingleFaults(AimedSearch search) : Phase(search)
             from target in Search.Targets
             from fault in Search.Menu.SinglesFor(target)
             select new Aim(target, fault)).ToList();
-        var affordable = Math.Min(MaxRuns, EventsInScope / (SearchRuns.EventsPerSetup + Search.Baseline.EventCount));
+        var costPerRun = ScenarioRunner.EventsPerSetup + Search.Baseline.EventCount;
+        var affordable = Math.Min(MaxRuns, EventsInScope / costPerRun);
         var limit = (int)(affordable * ShareForFixedLengths);
         IsSample = aims.Count > limit;
         var chosen = IsSample ? EveryKindAndLengthInTurns(aims).Take(limit) : aims;
@@ -118,7 +119,7 @@ internal sealed class SingleFaults(AimedSearch search) : Phase(search)
 
     private List<Aim> ChoosePartitions()
     {
-        if (!Search.Runs.Allows(FaultKind.Partition))
+        if (!Search.Options.Allows(FaultKind.Partition))
             return [];
         var splits = new Splits(Search);
         var limit = (int)(MaxPartitions * Search.Effort);

@@ -37,7 +37,7 @@ internal sealed class VeryLateMessages(AimedSearch search) : Phase(search)
         from kind in (FaultKind[])[FaultKind.Delay, FaultKind.Duplicate]
         where kind is FaultKind.Delay || !message.IsResponse
         let late = message.Aim(kind, Scale.Longest)
-        where Search.Runs.Allows(late)
+        where Search.Options.Allows(late)
         orderby message.Number, message.IsResponse
         select (message, late);
 
@@ -52,13 +52,13 @@ internal sealed class VeryLateMessages(AimedSearch search) : Phase(search)
         return
             from target in targets.Where(target => target.Number <= FirstFew && target.Event.Id != message.Event.Id)
             from second in Search.Menu.SinglesFor(target).Index()
-            where Search.Runs.Allows(second.Item)
+            where Search.Options.Allows(second.Item)
             orderby target.Number, second.Index
             select Search.ScheduleOf(late, second.Item);
     }
 
     // A failover has waits of its own, which no other run reaches.
-    private IEnumerable<FaultSchedule> WithOutages() => InTurns(Search.Runs.Survived
+    private IEnumerable<FaultSchedule> WithOutages() => InTurns(Search.Runs.Tally.Survived
         .Select(run => run.Schedule)
         .Where(pair => pair.Faults.Any(fault => fault.NeverEnds) && pair.Faults.Any(Search.FarFuture.CanStretch))
         .GroupBy(pair => pair.Faults.First(Search.FarFuture.CanStretch)));

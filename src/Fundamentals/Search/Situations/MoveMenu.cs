@@ -17,16 +17,16 @@ internal sealed class MoveMenu(AimedSearch search)
         }
 
         var additions = target.IsMessage ? ForMessage(target) : ForStep(target, route);
-        foreach (var fault in additions.Where(search.Runs.Allows))
+        foreach (var fault in additions.Where(search.Options.Allows))
             yield return [.. route.Faults, fault];
 
         var isRequest = target is { IsMessage: true, IsResponse: false };
-        if (!isRequest || route.Faults is not [] || !search.Runs.Allows(FaultKind.Delay))
+        if (!isRequest || route.Faults is not [] || !search.Options.Allows(FaultKind.Delay))
             yield break;
         yield return [.. DelayEveryAttempt(target)];
 
         // Both copies arrive after whatever the sender does about its timeout, such as canceling the request.
-        if (search.Runs.Allows(FaultKind.Duplicate))
+        if (search.Options.Allows(FaultKind.Duplicate))
             yield return [target.Aim(FaultKind.Duplicate, Scale.Brief), target.Aim(FaultKind.Delay, Scale.Longest)];
     }
 
@@ -51,7 +51,7 @@ internal sealed class MoveMenu(AimedSearch search)
             yield return FaultMenu.CrashAfter(step, Scale.Brief);
 
         // Crashing a database that only responds is like holding its request up, unless the search mustn't do that.
-        if (!search.Menu.HasWork(step.Node) && !search.Runs.Allows(FaultKind.Delay))
+        if (!search.Menu.HasWork(step.Node) && !search.Options.Allows(FaultKind.Delay))
             yield return new(Fault.Crash(step.Node), step.At, Scale.Brief);
         yield return new(Fault.Pause(step.Node), step.At, Scale.Longest);
 

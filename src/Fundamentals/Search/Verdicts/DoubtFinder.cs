@@ -3,7 +3,7 @@ namespace Fundamentals.Faults;
 /// <summary>Finds the reasons not to trust a pass. Each may be deliberate, so it says how to settle it.</summary>
 internal sealed class DoubtFinder(SearchRuns runs, Simulation calm, bool returnsFailure)
 {
-    private Coverage Coverage => runs.Coverage;
+    private Coverage Coverage => runs.Tally.Coverage;
 
     public IEnumerable<string> OfAimed(AimedSearch search)
     {
@@ -33,7 +33,7 @@ internal sealed class DoubtFinder(SearchRuns runs, Simulation calm, bool returns
         var hasGoal = returnsFailure || calm.Trace.Invariants is { HasGoals: true };
         if (!hasGoal && calm.Assumptions.FaultsToSurvive.Count > 0)
             yield return "sim.MustSurvive has no goal to check. State what must still get done with sim.Eventually.";
-        foreach (var goal in runs.Goals.NeverFalse)
+        foreach (var goal in runs.Tally.Goals.NeverFalse)
         {
             yield return $"“{goal}” was never seen to be false, not even in the middle of the work. "
                 + "Check what it reads. If it should hold at every moment, state its opposite with sim.Never.";

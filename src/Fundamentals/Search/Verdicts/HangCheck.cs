@@ -42,7 +42,7 @@ internal sealed class HangCheck(SearchRuns runs, Simulation baseline)
             return new Hang(user, WatchedUntil: null);
 
         // While another failure shrinks, a wait that may only be slow mustn't take its place.
-        if (runs.Failed is { Hang: null })
+        if (runs.Tally.Failed is { Hang: null })
             return null;
         if (IsHopeless(trial, longer))
             return new Hang(user, longer.Now);
@@ -80,7 +80,7 @@ internal sealed class HangCheck(SearchRuns runs, Simulation baseline)
         var faults = trial.Schedule.Faults.Where(scheduled => scheduled.Fault.Kind is not FaultKind.LateStart).ToList();
         if (faults.Count == 0 || faults.Exists(scheduled => scheduled.NeverEnds))
             return false;
-        var isSpent = _eventsInVain > MaxEventsInVain && runs.Failed is null;
+        var isSpent = _eventsInVain > MaxEventsInVain && runs.Tally.Failed is null;
         UnwatchedRuns += isSpent ? 1 : 0;
         return !isSpent;
     }
@@ -88,7 +88,7 @@ internal sealed class HangCheck(SearchRuns runs, Simulation baseline)
     // Polls use the events up long before a slow retry is due, so a second look lets the clocks skip that time.
     private bool IsHopeless(Trial trial, Simulation longer)
     {
-        var canAffordLongLook = runs.Failed is null && !runs.IsForRepair;
+        var canAffordLongLook = runs.Tally.Failed is null && runs.Options.ConfirmsHangsAtLength;
         var events = canAffordLongLook ? Math.Max(MaxEvents, EventsToConfirm) : MaxEvents;
         var wouldRepeat = !canAffordLongLook && !longer.Nodes.Exists(node => node.HasReadClock);
         var longest = wouldRepeat ? longer : WaitAfter(trial, events, jumpsClocks: true);
@@ -107,7 +107,7 @@ internal sealed class HangCheck(SearchRuns runs, Simulation baseline)
             IgnoredRules = [.. trial.Schedule.IgnoredRules, .. harms],
         };
         var overtime = new ExtraTime(FarFuture.Farthest, events, IsDone: sim => !Suspects(sim).Any());
-        var longer = runs.RunBeyondEnd(trial.Seed, faults, sim =>
+        var longer = runs.Probes.RunBeyondEnd(trial.Seed, faults, sim =>
         {
             sim.Recovery = new Recovery(sim, trial.Schedule.RunLength.GetValueOrDefault()) { Overtime = overtime };
             if (jumpsClocks)

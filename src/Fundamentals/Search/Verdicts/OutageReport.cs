@@ -32,7 +32,7 @@ internal sealed class OutageReport(AimedSearch search, Overtime overtime)
     private bool NeedsEveryNode => Crashes.Count > 1 && Crashes.Count == Baseline.Nodes.Count;
 
     private bool SurvivesAnyOne =>
-        WeakSpots.Count == 0 && search.OtherOutages.RunCount > 0 && Kinds.All(search.Runs.Allows);
+        WeakSpots.Count == 0 && search.OtherOutages.RunCount > 0 && Kinds.All(search.Options.Allows);
 
     /// <summary>Lists the sentences.</summary>
     /// <param name="hasDoubts">Whether the search doubts its pass, and so claims nothing about the goals.</param>

@@ -46,12 +46,12 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
             return null;
         var losses = Phase.SampleEvenly(search.Firsts.All.FindAll(first => first.Kind is FaultKind.Loss), MaxLosses);
         var chosen = losses.Select(loss => (Seed: 1UL, Schedule: new FaultSchedule(loss.Scheduled))).ToList();
-        if (runs.Coverage.SlowestRecovery is { } slowest)
+        if (runs.Tally.Coverage.SlowestRecovery is { } slowest)
             chosen.Add((slowest.Seed, slowest.Schedule));
 
         // If the work ends only while the run waits for its goals, then no run has had time to retry its last message.
         var lastMessage = search.Targets.FindLast(target => target.IsMessage);
-        if (lastMessage?.At > RunLength && runs.Allows(FaultKind.Loss))
+        if (lastMessage?.At > RunLength && runs.Options.Allows(FaultKind.Loss))
             chosen.Add((1, new FaultSchedule(lastMessage.Aim(FaultKind.Loss))));
         var lastVisits = search.Starts.Movable.TakeLast(MaxUsers).Reverse();
         var failovers = search.RequiredOutages.Faults.Select(fault => new ScheduledFault(fault, RunLength / 2));
@@ -139,6 +139,6 @@ internal sealed class Overtime(SearchRuns runs, Simulation calm)
     private Trial? Extend(ulong seed, FaultSchedule schedule, int length, Func<Simulation, bool> isDone)
     {
         var events = Math.Min(length * calm.EventCount, MaxEvents);
-        return runs.RunOn(seed, schedule, RunLength, new ExtraTime(Longest, events, isDone));
+        return runs.Probes.RunOn(seed, schedule, RunLength, new ExtraTime(Longest, events, isDone));
     }
 }

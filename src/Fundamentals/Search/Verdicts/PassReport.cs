@@ -6,11 +6,11 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
     /// <summary>Gets a sentence on why no message could be later, or null.</summary>
     public string? LimitOnDelays { get; init; }
 
-    private Coverage Coverage => runs.Coverage;
+    private Coverage Coverage => runs.Tally.Coverage;
 
     public string OfAimed(AimedSearch search, OutageReport outages)
     {
-        var lead = Lead(Invariant($"in {runs.Count:N0} runs."));
+        var lead = Lead(Invariant($"in {runs.Tally.Count:N0} runs."));
         var availability = outages.Describe(hasDoubts: doubts.Count > 0);
         string[] extent = [.. Gaps(), .. DescribePhases(search), .. Limits()];
         return string.Join('\n', [lead, .. availability, .. Coverage.Endings.Describe(), .. extent]);
@@ -21,7 +21,7 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
 
     public string OfNemesis(NemesisOptions options, IReadOnlyDictionary<FaultKind, int> exercised)
     {
-        var extent = Invariant($"with seeds 1 to {runs.LastSeed:N0}.");
+        var extent = Invariant($"with seeds 1 to {runs.Tally.LastSeed:N0}.");
         if (options.HealAtEnd && options.MaxFaultDuration >= options.Duration)
             extent += $" HealAtEnd cut every fault short at {Code.Words(options.Start + options.Duration)}.";
         var endings = Coverage.Endings.Describe();
@@ -60,7 +60,7 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
     {
         foreach (var service in Coverage.IdleServicesOf(calm))
             yield return $"{service} never gets a message or runs a job.";
-        if (runs.Handlers.DescribeUnreached() is { } handlers)
+        if (runs.Tally.Handlers.DescribeUnreached() is { } handlers)
             yield return handlers;
     }
 
@@ -70,14 +70,14 @@ internal sealed class PassReport(SearchRuns runs, Simulation calm, IReadOnlyList
             yield return unused;
         if (runs.Hangs is { UnwatchedRuns: > 0 and var count })
             yield return Invariant($"Waits were so long that {count:N0} of the runs weren't checked for a hang.");
-        var leftOut = Enum.GetValues<FaultKind>().Where(kind => !runs.Allows(kind)).ToList();
+        var leftOut = Enum.GetValues<FaultKind>().Where(kind => !runs.Options.Allows(kind)).ToList();
         if (leftOut.Count > 0)
             yield return $"Never exercised: {string.Join(", ", leftOut)}.";
     }
 
     private string DescribeLongestFault()
     {
-        var readsWrongClocks = runs.Allows(FaultKind.Skew) && calm.Trace.Nodes.Any(Coverage.HasReadClock);
+        var readsWrongClocks = runs.Options.Allows(FaultKind.Skew) && calm.Trace.Nodes.Any(Coverage.HasReadClock);
         var clocks = readsWrongClocks ? $" Clocks were up to {Code.Words(Coverage.LargestSkew)} off." : "";
         var longest = Code.Words(Coverage.LongestFault);
         var beyondThat = Coverage.LatestMessage == TimeSpan.Zero

@@ -11,7 +11,7 @@ internal static class SurvivedFault
     /// <summary>Replays a sample of the passing runs with the fewest faults, and returns the most telling.</summary>
     public static Simulation? Replay(SearchRuns runs)
     {
-        var faulty = runs.Survived.FindAll(run => IsOnlyFaults(run.Schedule));
+        var faulty = runs.Tally.Survived.FindAll(run => IsOnlyFaults(run.Schedule));
         if (faulty.Count == 0)
             return null;
 
@@ -22,7 +22,7 @@ internal static class SurvivedFault
         return faulty.Where(run => run.Schedule.Faults.Count == fewest)
             .GroupBy(run => run.Schedule.Faults[0].Fault.Kind)
             .SelectMany(alike => Phase.SampleEvenly([.. alike], MaxReplaysPerKind))
-            .Select(run => runs.Play(run.Seed, run.Schedule, static sim => sim.RecordState()))
+            .Select(run => runs.Runner.Play(run.Seed, run.Schedule, static sim => sim.RecordState()))
             .Where(trial => trial.Failure is null && HasStruck(trial.Simulation.Trace))
             .MaxBy(trial => Rank(trial.Simulation.Trace))?.Simulation;
     }
