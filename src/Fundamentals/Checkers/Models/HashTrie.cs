@@ -4,7 +4,7 @@ namespace Fundamentals.Checkers;
 /// An immutable set as a binary trie over hash bits; null is the empty set. Equal sets have the same shape, and
 /// versions share subtrees, so comparing two versions only visits the paths that changed.
 /// </summary>
-internal abstract class HashTrie
+internal closed class HashTrie
 {
     public static bool Contains(HashTrie? trie, object? element)
     {
@@ -36,7 +36,7 @@ internal abstract class HashTrie
         Leaf leaf when leaf.Hash != hash =>
             Toggle((leaf.Hash & bit) == 0 ? new Branch(leaf, null) : new Branch(null, leaf), element, hash, bit),
         Leaf leaf => leaf.Has(element) ? leaf.Without(element) : new Leaf(hash, [.. leaf.Items, element]),
-        _ => new Leaf(hash, [element]),
+        null => new Leaf(hash, [element]),
     };
 
     // A lone leaf moves up, so that the shape does not depend on what was removed.

@@ -169,13 +169,13 @@ public sealed class SwimMember : Protocol
     }
 
     /// <summary>A ping, ping-req or ack. <c>News</c> holds the piggybacked membership updates.</summary>
-    internal abstract record SwimMessage(IReadOnlyList<MemberUpdate> News)
+    internal closed record SwimMessage(IReadOnlyList<MemberUpdate> News)
     {
         public sealed override string ToString() => this switch
         {
             PingRequest request => $"ping-req({request.Member})",
             Ping => "ping",
-            _ => "ack",
+            Ack => "ack",
         };
     }
 

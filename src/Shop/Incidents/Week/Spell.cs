@@ -21,6 +21,6 @@ internal sealed class Spell(Trouble trouble, DateTimeOffset ends)
             && flakiness.Reaches(step)
             && _dice.Chance(flakiness.Chance)
             && _matches++ < flakiness.MaxStrikes,
-        _ => trouble.Reaches(step),
+        Outage => trouble.Reaches(step),
     };
 }

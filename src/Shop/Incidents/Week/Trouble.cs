@@ -20,7 +20,7 @@ internal enum Harm
 }
 
 /// <summary>A move that harms some of the later steps.</summary>
-internal abstract record Trouble(Harm Harm) : Move
+internal closed record Trouble(Harm Harm) : Move
 {
     /// <summary>How a call fails, if the harm is to an outside service.</summary>
     public Fault Fault { get; init; } = Fault.Fails(503);

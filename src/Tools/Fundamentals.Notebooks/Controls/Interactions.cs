@@ -80,7 +80,8 @@ internal sealed class Interactions(OutputSize limit, bool takesClicks)
             new(MimeBundle.Html, new OutputHtml(static html => html).Render(error)),
             new(MimeBundle.PlainText, $"{error.Name}: {error.Message}"),
         ]),
-        _ => MimeBundle.FromText(((StreamOutput)output).Text.TrimEnd('\n')),
+        StreamOutput stream => MimeBundle.FromText(stream.Text.TrimEnd('\n')),
+        ClearOutput => throw new ArgumentException("A ClearOutput shows nothing.", nameof(output)),
     };
 
     private sealed class Interaction(Func<ControlPanel, object?> show)

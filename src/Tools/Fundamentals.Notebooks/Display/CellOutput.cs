@@ -3,7 +3,7 @@ using System.Collections.Immutable;
 namespace Fundamentals.Notebooks.Display;
 
 /// <summary>Something a cell put out while it ran, in the order it did.</summary>
-public abstract record CellOutput;
+public closed record CellOutput;
 
 /// <summary>Text written to standard output or standard error.</summary>
 /// <param name="Name">Which of the two.</param>

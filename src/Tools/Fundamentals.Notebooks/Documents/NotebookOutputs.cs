@@ -43,7 +43,7 @@ internal static class NotebookOutputs
             ["evalue"] = error.Message,
             ["traceback"] = new JsonArray([.. error.Traceback.Select(line => JsonValue.Create(line))]),
         },
-        _ => throw new ArgumentException($"The notebook format has no place for a {output.GetType().Name}.", nameof(output)),
+        ClearOutput => throw new ArgumentException("A notebook file can't store a ClearOutput.", nameof(output)),
     };
 
     private static JsonObject WriteResult(ResultOutput result, int? executionCount)

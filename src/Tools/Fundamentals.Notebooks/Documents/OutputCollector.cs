@@ -12,7 +12,7 @@ namespace Fundamentals.Notebooks.Documents;
 internal sealed class OutputCollector(int cellCount)
 {
     private readonly Lock _gate = new();
-    private readonly List<CellOutput>[] _cells = [.. Enumerable.Range(0, cellCount).Select(_ => new List<CellOutput>())];
+    private readonly List<Piece>[] _cells = [.. Enumerable.Range(0, cellCount).Select(_ => new List<Piece>())];
 
     public void Add(int cell, CellOutput output)
     {
@@ -32,10 +32,16 @@ internal sealed class OutputCollector(int cellCount)
     public ImmutableArray<CellOutput> OutputsOf(int cell)
     {
         lock (_gate)
-            return [.. _cells[cell].Select(output => output is GrowingStream stream ? stream.ToOutput() : output)];
+            return [.. _cells[cell].Select(ToOutput)];
     }
 
-    private static void Append(List<CellOutput> outputs, StreamOutput next)
+    private static CellOutput ToOutput(Piece piece) => piece switch
+    {
+        GrowingStream stream => new StreamOutput(stream.Name, stream.Text.ToString()),
+        CellOutput output => output,
+    };
+
+    private static void Append(List<Piece> outputs, StreamOutput next)
     {
         if (outputs is not [.., GrowingStream last] || last.Name != next.Name)
             outputs.Add(last = new GrowingStream(next.Name, new StringBuilder()));
@@ -56,8 +62,7 @@ internal sealed class OutputCollector(int cellCount)
     }
 
     // A cell may print a hundred thousand lines one by one; joining strings would take quadratic time.
-    private sealed record GrowingStream(StreamName Name, StringBuilder Text) : CellOutput
-    {
-        public StreamOutput ToOutput() => new(Name, Text.ToString());
-    }
+    private sealed record GrowingStream(StreamName Name, StringBuilder Text);
+
+    private union Piece(CellOutput, GrowingStream);
 }

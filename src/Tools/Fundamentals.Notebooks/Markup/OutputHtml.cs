@@ -36,7 +36,7 @@ public sealed class OutputHtml(Func<string, string> clean, Func<string, string>?
         DisplayOutput display => Render(display.Data),
         ResultOutput result => Render(result.Data),
         ErrorOutput error => Render(error),
-        _ => throw new ArgumentException($"No way to show a {output.GetType().Name} on a page.", nameof(output)),
+        ClearOutput => throw new ArgumentException("A ClearOutput shows nothing.", nameof(output)),
     };
 
     private static string Render(ErrorOutput error)
