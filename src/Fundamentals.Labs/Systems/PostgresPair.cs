@@ -87,10 +87,9 @@ public sealed class PostgresPair
     private static async Task RunAsync(string file, params string[] arguments)
     {
         using var process = FixedEnvironment.StartTool(file, arguments);
-        var (output, error) = (process.StandardOutput.ReadToEndAsync(), process.StandardError.ReadToEndAsync());
+        var (_, error) = await process.ReadAllTextAsync();
         await process.WaitForExitAsync();
-        await output;
         if (process.ExitCode != 0)
-            throw new LabException($"{Path.GetFileName(file)} failed: {(await error).Trim()}");
+            throw new LabException($"{Path.GetFileName(file)} failed: {error.Trim()}");
     }
 }

@@ -117,10 +117,10 @@ internal sealed partial class PackageRestore(string workingDirectory, PackageCac
         using var tool = Start(start);
         try
         {
-            var output = tool.StandardOutput.ReadToEndAsync(cancellationToken);
-            var error = tool.StandardError.ReadToEndAsync(cancellationToken);
+            // Process.RunAndCaptureTextAsync would leave the tool's children running after a cancellation.
+            var (output, error) = await tool.ReadAllTextAsync(cancellationToken);
             await tool.WaitForExitAsync(cancellationToken);
-            var text = await output + await error;
+            var text = output + error;
             var errors = ErrorLine().Matches(text).Select(match => match.Groups["message"].Value.Trim()).ToList();
             return tool.ExitCode == 0 ? [] : errors.Count > 0 ? errors : [text.Trim()];
         }
