@@ -11,19 +11,6 @@ public static class InputFile
     private const long MaxBytes = MaxMegabytes * 1024L * 1024;
     private const int PartSize = 81_920;
 
-    // UTF-32 comes first, because its little-endian mark starts with that of UTF-16.
-    private static readonly Encoding[] Encodings =
-    [
-        new UTF32Encoding(bigEndian: false, byteOrderMark: true, throwOnInvalidCharacters: true),
-        new UTF32Encoding(bigEndian: true, byteOrderMark: true, throwOnInvalidCharacters: true),
-        new UnicodeEncoding(bigEndian: false, byteOrderMark: true, throwOnInvalidBytes: true),
-        new UnicodeEncoding(bigEndian: true, byteOrderMark: true, throwOnInvalidBytes: true),
-        new UTF8Encoding(encoderShouldEmitUTF8Identifier: true, throwOnInvalidBytes: true),
-    ];
-
-    private static readonly Encoding Unmarked =
-        new UTF8Encoding(encoderShouldEmitUTF8Identifier: false, throwOnInvalidBytes: true);
-
     /// <summary>
     /// Tells whether a file has content of a size that is read. A device or a pipe has none: its size is 0, and opening it
     /// may wait, or do something.
@@ -43,19 +30,10 @@ public static class InputFile
     /// <exception cref="IOException">A byte is invalid. Replacing it would silently change the text.</exception>
     internal static string Decode(byte[] content, string path)
     {
-        var encoding = Array.Find(Encodings, each => content.AsSpan().StartsWith(each.Preamble)) ?? Unmarked;
-        var text = content.AsSpan(encoding.Preamble.Length);
-        try
-        {
-            return encoding.GetString(text);
-        }
-        catch (DecoderFallbackException e)
-        {
-            var before = Encoding.GetEncoding(encoding.CodePage).GetString(text[..Math.Clamp(e.Index, 0, text.Length)]);
-            var problem = $"The file '{path}' is not valid {encoding.WebName.ToUpperInvariant()}, because line "
-                + $"{before.AsSpan().Count('\n') + 1} contains 0x{Convert.ToHexString(e.BytesUnknown ?? [])}.";
-            throw new IOException($"{problem} Save it as UTF-8.", e);
-        }
+        using var reader = new StreamReader(new MemoryStream(content));
+        var text = reader.ReadToEnd();
+        RequireValid(content, reader.CurrentEncoding, path);
+        return text;
     }
 
     /// <summary>Reads what a user named, which may be a pipe.</summary>
@@ -75,6 +53,24 @@ public static class InputFile
         }
 
         return isTooLarge ? throw new IOException($"The file '{path}' is larger than {MaxMegabytes} MB, which is the size limit.") : content.ToArray();
+    }
+
+    // A StreamReader that follows a byte order mark replaces invalid bytes, even if it was given a strict encoding.
+    private static void RequireValid(byte[] content, Encoding encoding, string path)
+    {
+        var strict = (Encoding)encoding.Clone();
+        strict.DecoderFallback = DecoderFallback.ExceptionFallback;
+        try
+        {
+            _ = strict.GetCharCount(content);
+        }
+        catch (DecoderFallbackException e)
+        {
+            var before = encoding.GetString(content, 0, Math.Clamp(e.Index, 0, content.Length));
+            var problem = $"The file '{path}' is not valid {encoding.WebName.ToUpperInvariant()}, because line "
+                + $"{before.AsSpan().Count('\n') + 1} contains 0x{Convert.ToHexString(e.BytesUnknown ?? [])}.";
+            throw new IOException($"{problem} Save it as UTF-8.", e);
+        }
     }
 
     private static long SizeOf(string path) => new FileInfo((File.ResolveLinkTarget(path, returnFinalTarget: true) ?? new FileInfo(path)).FullName).Length;
