@@ -250,7 +250,8 @@ public static class RingDiagram
             foreach (var (i, node) in rows.Index().Where(row => Shares.ContainsKey(row.Item)))
             {
                 var name = Font.Body.FitName(node, 80, rows);
-                var (y, text) = (corner.Y + ((i + 1) * RowHeight), ShareText(node));
+                var y = corner.Y + ((i + 1) * RowHeight);
+                var text = ShareText(node);
                 var bar = new Box(corner.X, y - 7, fullWidth * Shares[node], 14);
                 canvas.Text(new(corner.X - 8 - Font.Body.WidthOf(name), y), name, Font.Body);
                 canvas.Rectangle(bar, InkOf(node), radius: 2);

@@ -48,7 +48,8 @@ public sealed record Siblings<T>
     {
         try
         {
-            (Context, _versions) = (context, new Siblings<T>(context, versions)._versions);
+            Context = context;
+            _versions = new Siblings<T>(context, versions)._versions;
         }
         catch (ArgumentException error)
         {

@@ -86,9 +86,15 @@ internal sealed class FarFuture(AimedSearch search)
             var middle = (reach + tooLong) / 2;
             var calm = WaitWithoutFaults(middle);
             if (calm.Failure is null)
-                (reach, _soundUntil) = (middle, calm.Simulation.Now);
+            {
+                reach = middle;
+                _soundUntil = calm.Simulation.Now;
+            }
             else
-                (tooLong, failed) = (middle, calm);
+            {
+                tooLong = middle;
+                failed = calm;
+            }
         }
 
         Limit = $"No message could be later, because by {FaultWords.Duration(failed.JudgedAt)} the scenario fails "
