@@ -31,7 +31,7 @@ public sealed class SimulatedCodeTests
     [InlineData("sim.At(1.Seconds, () => «Guid.NewGuid»());")]
     [InlineData("void Tick(object state) => «Guid.NewGuid»(); sim.CreateTimer(Tick, null, 1.Seconds, 1.Seconds);")]
     [InlineData("sim.AddNode(\"shop\", () => { «Guid.NewGuid»(); return null; });")]
-    [InlineData("sim.AddNode(\"shop\", HttpService.From(call => { «Guid.NewGuid»(); return null; }));")]
+    [InlineData("sim.AddService(\"shop\", app => app.MapGet(\"/\", call => HttpReply.OfJson(«Guid.NewGuid»())));")]
     public void Analyze_CallbackOfTheSimulation_Warns(string code) => AssertCells(code);
 
     [Theory]

@@ -56,8 +56,12 @@ public sealed class FallaciesChapterTests(FallaciesChapterTests.Chapter chapter)
                 await Task.WhenAll(faults.CallTimes(12).Select(CallAt).Append(shop.Delay(6.Seconds)));
                 hasRecovered = await client.TryCall() || await client.TryCall();
             }
-            var (server, registry) = (HttpService.From(_ => HttpReply.Of(200)), HttpService.From(_ => HttpReply.OfText(current)));
-            Simulate(faults.Seed, new(), RunShop, ("registry", registry), ("catalog-1", server), ("catalog-2", server));
+            var run = new Simulation(faults.Seed);
+            run.AddService("registry", app => app.Map((HttpCall _) => HttpReply.OfText(current)));
+            run.AddService("catalog-1", app => app.Map((HttpCall _) => HttpReply.Of(200)));
+            run.AddService("catalog-2", app => app.Map((HttpCall _) => HttpReply.Of(200)));
+            run.AddClient("shop", RunShop);
+            run.Run();
             return !hasRecovered;
         });
         """;

@@ -182,9 +182,14 @@ public sealed class PaymentCallTests(PaymentCallTests.Chapter chapter) : IClassF
                 {
                     PaymentResult? result = null;
                     var requestCount = 0;
-                    var service = HttpService.From(request => { requestCount++; return handler(request); });
-                    async Task RunShop(Client shop) => result = await pay(shop, "order 1");
-                    Simulate(new(), RunShop, ("payment", service));
+                    var sim = new Simulation(seed: 1, new() { CallTimeout = 10.Minutes });
+                    sim.AddService("payment", app => app.Map((HttpCall request) =>
+                    {
+                        requestCount++;
+                        return handler(request);
+                    }));
+                    sim.AddClient("shop", async shop => result = await pay(shop, "order 1"));
+                    sim.Run();
                     return $"{result} after {requestCount}";
                 }
                 """);

@@ -129,7 +129,7 @@ public sealed class HttpClientTests
                 using var http = client.Http();
                 client.Note(await http.GetStringAsync("http://slow/"));
             },
-            static simulation => simulation.AddNode("slow", new Slow(TimeSpan.FromMilliseconds(300))));
+            ServeSlowly);
 
         Assert.Equal(["302 c: at last", "302 c: done"], notes);
     }
@@ -145,7 +145,7 @@ public sealed class HttpClientTests
                 Assert.IsType<TimeoutException>(error.InnerException);
                 client.Note(error.Message);
             },
-            static simulation => simulation.AddNode("slow", new Slow(TimeSpan.FromMilliseconds(300))));
+            ServeSlowly);
 
         Assert.Equal(["250 c: slow did not answer GET / of c within 250 ms of virtual time.", "250 c: done"], notes);
     }
@@ -161,13 +161,13 @@ public sealed class HttpClientTests
                 var error = await Assert.ThrowsAsync<TaskCanceledException>(async () => await http.GetAsync("http://slow/", source.Token));
                 client.Note($"{error.CancellationToken == source.Token}");
             },
-            static simulation => simulation.AddNode("slow", new Slow(TimeSpan.FromMilliseconds(300))));
+            ServeSlowly);
 
         Assert.Equal(["40 c: True", "40 c: done"], notes);
     }
 
     [Fact]
-    public void GetAsync_PortNobodyListensOn_IsRefusedAfterARoundTrip()
+    public void GetAsync_ServiceRefuses_FailsAfterARoundTrip()
     {
         var notes = Twice.Run(
             async client =>
@@ -177,7 +177,11 @@ public sealed class HttpClientTests
                 Assert.Equal(SocketError.ConnectionRefused, Assert.IsType<SocketException>(error.InnerException).SocketErrorCode);
                 client.Note($"{error.HttpRequestError}: {error.Message}");
             },
-            Serve(_ => HttpReply.Of(200)));
+            simulation =>
+            {
+                Serve(_ => HttpReply.Of(200))(simulation);
+                simulation.Faults.Refuse("Orders");
+            });
 
         Assert.Equal(["2 c: ConnectionError: Connection refused (Orders:81)", "2 c: done"], notes);
     }
@@ -286,7 +290,14 @@ public sealed class HttpClientTests
     }
 
     private static Action<Simulation> Serve(Func<HttpCall, HttpReply> answer) =>
-        simulation => simulation.AddNode("Orders", HttpService.From(answer));
+        simulation => simulation.AddService("Orders", app => app.Map(answer));
+
+    private static void ServeSlowly(Simulation simulation) =>
+        simulation.AddService("slow", app => app.MapGet("/", async _ =>
+        {
+            await app.Delay(300.Milliseconds);
+            return HttpReply.OfText("at last");
+        }));
 
     private static SimulationException Fails(Func<HttpClient, Task> use)
     {
@@ -301,13 +312,6 @@ public sealed class HttpClientTests
     }
 
     private sealed record Order(int Id, string What);
-
-    private sealed class Slow(TimeSpan pause) : HttpService
-    {
-        public override void TimerFired(INode node, object timer) => ((HttpExchange)timer).Answer(HttpReply.OfText("at last"));
-
-        protected override void Handle(INode node, HttpExchange exchange) => node.SetTimer(pause, exchange);
-    }
 
     private sealed class RealDelayHandler : HttpMessageHandler
     {

@@ -265,17 +265,17 @@ public sealed class SpanRecorderTests
         }
     }
 
-    private sealed class TracedService(SpanRecorder recorder) : HttpService
+    private sealed class TracedService(SpanRecorder recorder) : IStateMachine
     {
-        public override void TimerFired(INode node, object timer)
+        public void Receive(INode node, Message message) =>
+            node.SetTimer(TimeSpan.FromMilliseconds(5), (message, recorder.Start(node, "handle", message)));
+
+        public void TimerFired(INode node, object timer)
         {
-            var (exchange, span) = ((HttpExchange, Activity))timer;
-            exchange.Answer(HttpReply.Of(200));
+            var (request, span) = ((Message, Activity))timer;
+            node.Reply(request, HttpReply.Of(200));
             span.Dispose();
         }
-
-        protected override void Handle(INode node, HttpExchange exchange) =>
-            node.SetTimer(TimeSpan.FromMilliseconds(5), (exchange, recorder.Start(node, "handle", exchange.Message)));
     }
 
     private sealed class Durations : BaseExporter<Activity>

@@ -30,13 +30,13 @@ public static class MovingCatalog
         var lookups = 0;
         var unanswered = new int[(int)(Ends - Moves).TotalSeconds];
         var simulation = new Simulation(seed: 5, new SimulationOptions { Trace = false });
-        simulation.AddNode("registry", HttpService.From(_ =>
+        simulation.AddService("registry", app => app.Map((HttpCall _) =>
         {
             lookups++;
             return HttpReply.OfText(simulation.Now < Moves ? "catalog-1" : "catalog-2");
         }));
         foreach (var machine in (string[])["catalog-1", "catalog-2"])
-            simulation.AddNode(machine, HttpService.From(_ => HttpReply.Of(200)));
+            simulation.AddService(machine, app => app.Map((HttpCall _) => HttpReply.Of(200)));
         for (var i = 0; i < Shops; i++)
             simulation.AddClient($"shop-{i}", shop => Use(shop, open(shop), unanswered));
         simulation.At(Moves, () => simulation.Faults.Crash("catalog-1"));

@@ -3,36 +3,8 @@ using Fundamentals.Simulator;
 
 namespace Fundamentals.Integrations.Tests.Http;
 
-public sealed class HttpServiceTests
+public sealed class HttpMessagesTests
 {
-    [Fact]
-    public void Answer_Twice_IsAClearError()
-    {
-        var simulation = new Simulation(1);
-        simulation.AddNode("n", new Eager());
-        simulation.AddClient("c", async client =>
-        {
-            using var http = client.Http();
-            await http.GetAsync("http://n/");
-        });
-
-        var error = Assert.ThrowsAny<Exception>(simulation.Run);
-
-        Assert.Contains("n has answered GET / of c already", error.ToString(), StringComparison.Ordinal);
-    }
-
-    [Fact]
-    public void Receive_MessageThatIsNoRequest_IsAClearError()
-    {
-        var simulation = new Simulation(1);
-        simulation.AddNode("n", HttpService.From(_ => HttpReply.Of(200)));
-        simulation.AddClient("c", async client => await client.Call("n", "hello"));
-
-        var error = Assert.ThrowsAny<Exception>(simulation.Run);
-
-        Assert.Contains("n is an HTTP service and got c → n: hello", error.ToString(), StringComparison.Ordinal);
-    }
-
     [Fact]
     public void Equals_Payloads_CompareContent()
     {
@@ -55,7 +27,7 @@ public sealed class HttpServiceTests
     public void Send_OnALinkWithABandwidth_TakesAsLongAsItsBytes()
     {
         var simulation = new Simulation(1);
-        simulation.AddNode("n", HttpService.From(_ => HttpReply.OfText(new string('x', 100_000))));
+        simulation.AddService("n", app => app.MapGet("/", _ => HttpReply.OfText(new string('x', 100_000))));
         simulation.AddClient("c", async client =>
         {
             using var http = client.Http();
@@ -67,14 +39,5 @@ public sealed class HttpServiceTests
 
         var bytes = MessageSize.Overhead + HttpReply.OfText(new string('x', 100_000)).Bytes;
         Assert.Equal(TimeSpan.FromMilliseconds(2) + TimeSpan.FromMicroseconds(bytes), simulation.Now);
-    }
-
-    private sealed class Eager : HttpService
-    {
-        protected override void Handle(INode node, HttpExchange exchange)
-        {
-            exchange.Answer(HttpReply.Of(200));
-            exchange.Answer(HttpReply.Of(200));
-        }
     }
 }
