@@ -18,7 +18,7 @@ internal static class DiscardedCopies
 
     // These count only as statements, because so many lambdas return a query or a picture.
     private static readonly string[] Filters =
-        ["Among", "Between", "CausesOf", "ConsequencesOf", "Messages", "Of", "Only", "Since", "Until", "Where"];
+        ["Among", "Between", "Messages", "Of", "Only", "Since", "Until", "Where"];
 
     public static IEnumerable<Diagnostic> FindWarnings(Compilation cell)
     {

@@ -49,10 +49,6 @@ public abstract record Latency
     /// <param name="parts">The distributions and their weights. Weights must be positive but needn't add up to 1.</param>
     public static Latency Mixture(params (double Weight, Latency Latency)[] parts) => new MixtureLatency(parts);
 
-    /// <summary>Creates a distribution from measurements. Each sample is one of them, chosen at random.</summary>
-    /// <param name="samples">The measurements. There must be at least one, and none may be negative.</param>
-    public static Latency Empirical(IEnumerable<TimeSpan> samples) => new EmpiricalLatency(samples);
-
     /// <summary>Returns a random duration from this distribution. It is never negative.</summary>
     /// <param name="random">The source of randomness.</param>
     public TimeSpan Sample(RandomStream random)
@@ -154,22 +150,4 @@ internal sealed record MixtureLatency : Latency
             remaining -= _parts[i++].Weight;
         return _parts[i].Latency.Ticks(random);
     }
-}
-
-/// <summary>The distribution that <see cref="Latency.Empirical"/> returns.</summary>
-internal sealed record EmpiricalLatency : Latency
-{
-    private readonly TimeSpan[] _samples;
-
-    /// <inheritdoc cref="Latency.Empirical"/>
-    public EmpiricalLatency(IEnumerable<TimeSpan> samples)
-    {
-        ArgumentNullException.ThrowIfNull(samples);
-        _samples = [.. samples.Order()];
-        if (_samples.Length == 0)
-            throw new ArgumentException("An empirical distribution needs at least one sample.", nameof(samples));
-        Require.NotNegative(_samples[0], nameof(samples));
-    }
-
-    internal override long Ticks(RandomStream random) => _samples[random.Next(_samples.Length)].Ticks;
 }

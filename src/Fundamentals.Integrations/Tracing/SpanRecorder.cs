@@ -60,19 +60,6 @@ public sealed class SpanRecorder : IDisposable
         return span;
     }
 
-    /// <summary>Turns messages into spans: one for each delivery or loss in the simulation's trace so far, from sending to
-    /// arrival, under the span of the message that made it be sent.</summary>
-    /// <returns>The new spans; they are added to <see cref="Spans"/> too.</returns>
-    public IReadOnlyList<Activity> AddMessages()
-    {
-        var first = _spans.Count;
-        var before = Activity.Current;
-        Activity.Current = null;
-        new MessageSpans(_simulation, (name, parent) => _source.StartActivity(name, ActivityKind.Producer, parent)!).Write();
-        Activity.Current = before;
-        return _spans[first..];
-    }
-
     /// <summary>Stops recording. What was recorded stays.</summary>
     public void Dispose()
     {

@@ -1,25 +1,11 @@
 using System.Diagnostics;
 using Fundamentals.Simulator;
-using OpenTelemetry.Trace;
 
 namespace Fundamentals.Integrations;
 
 /// <summary>OpenTelemetry on a simulation's time.</summary>
 public static class TracingExtensions
 {
-    /// <summary>
-    /// Gives every activity of the provider virtual times, and ids drawn from the simulation's stream <c>spans</c>. Add it
-    /// before any exporter. The provider must see only activities of this simulation.
-    /// </summary>
-    /// <param name="builder">The provider to be.</param>
-    /// <param name="simulation">Whose time and seed.</param>
-    public static TracerProviderBuilder AddVirtualTime(this TracerProviderBuilder builder, Simulation simulation)
-    {
-        ArgumentNullException.ThrowIfNull(builder);
-        ArgumentNullException.ThrowIfNull(simulation);
-        return builder.AddProcessor(new VirtualTimeProcessor(simulation, static _ => true));
-    }
-
     /// <summary>Starts to keep the spans of a simulation in memory, by way of OpenTelemetry.</summary>
     /// <param name="simulation">The simulation.</param>
     /// <param name="sources">ActivitySources of libraries to listen to as well. They belong to the whole process: name some

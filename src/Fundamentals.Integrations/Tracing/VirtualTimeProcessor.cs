@@ -15,9 +15,6 @@ namespace Fundamentals.Integrations;
 /// </remarks>
 internal sealed class VirtualTimeProcessor(Simulation simulation, Func<Activity, bool> belongs) : BaseProcessor<Activity>
 {
-    /// <summary>The name under which an activity keeps an end that is not now.</summary>
-    public const string End = "virtual end";
-
     private static readonly bool CanSetIds = Array.TrueForAll(["_traceId", "_spanId", "_id"], name =>
         typeof(Activity).GetField(name, BindingFlags.Instance | BindingFlags.NonPublic)?.FieldType == typeof(string));
 
@@ -40,7 +37,7 @@ internal sealed class VirtualTimeProcessor(Simulation simulation, Func<Activity,
     public override void OnEnd(Activity data)
     {
         if (belongs(data))
-            data.SetEndTime(data.GetCustomProperty(End) is DateTime end ? end : simulation.GetUtcNow().UtcDateTime);
+            data.SetEndTime(simulation.GetUtcNow().UtcDateTime);
     }
 
     [UnsafeAccessor(UnsafeAccessorKind.Field, Name = "_traceId")]

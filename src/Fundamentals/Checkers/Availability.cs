@@ -14,9 +14,6 @@ public sealed record AnsweredRequests(TimeSpan From, TimeSpan To, int Ok, int Fa
     /// <summary>Gets the total number of requests.</summary>
     public int All => Ok + Failed + Unknown;
 
-    /// <summary>Gets the number of requests that failed or have an unknown outcome.</summary>
-    public int NotOk => Failed + Unknown;
-
     /// <summary>Gets the fraction of requests that succeeded, from 0 to 1, or null if there were none.</summary>
     public double? SuccessRate => All == 0 ? null : (double)Ok / All;
 
@@ -43,14 +40,6 @@ public static class Availability
         ArgumentNullException.ThrowIfNull(history);
         return Count(history.Operations, TimeSpan.Zero, history.End);
     }
-
-    /// <summary>Counts the outcomes of requests in consecutive time windows, by when they started.</summary>
-    /// <param name="history">The history, which must have timestamps.</param>
-    /// <param name="window">The length of each window. Must be positive.</param>
-    /// <returns>One entry per window, covering the whole history. The last window may extend past its end.</returns>
-    /// <exception cref="UnsuitableHistoryException">The history has no timestamps.</exception>
-    public static ImmutableArray<AnsweredRequests> Over(History history, TimeSpan window) =>
-        [.. Windows.Of(history, window, operation => operation.InvokedAt, history?.Operations ?? []).Select(part => Count(part.Items, part.From, part.To))];
 
     private static AnsweredRequests Count(IReadOnlyList<Operation> operations, TimeSpan from, TimeSpan to) => new(
         from,

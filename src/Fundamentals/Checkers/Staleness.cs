@@ -16,27 +16,6 @@ public sealed record ReadStaleness(Operation Read, Operation? Source, ImmutableA
     public TimeSpan TimeBehind => Missed.IsEmpty ? TimeSpan.Zero : Read.InvokedAt - Missed[0].ReturnedAt!.Value;
 }
 
-/// <summary>The staleness of the reads that started in one time window.</summary>
-/// <param name="From">The start of the window, since the history started.</param>
-/// <param name="To">The end of the window (exclusive).</param>
-/// <param name="Reads">The successful reads, in invocation order.</param>
-public sealed record StaleReads(TimeSpan From, TimeSpan To, ImmutableArray<ReadStaleness> Reads)
-{
-    /// <summary>Gets the number of reads that were definitely stale.</summary>
-    public int Stale => Reads.Count(read => read.VersionsBehind > 0);
-
-    /// <summary>
-    /// Gets the fraction of reads that were definitely stale, from 0 to 1, or null if there were no reads.
-    /// </summary>
-    public double? Share => Reads.IsEmpty ? null : (double)Stale / Reads.Length;
-
-    /// <summary>Gets the longest time that any read's value had been out of date, or zero if all were fresh.</summary>
-    public TimeSpan Worst => Reads.Select(read => read.TimeBehind).DefaultIfEmpty().Max();
-
-    /// <summary>Returns text such as <c>2 of 10 stale</c>.</summary>
-    public override string ToString() => $"{Stale} of {Reads.Length} stale";
-}
-
 /// <summary>
 /// Measures the staleness of reads in versions (k) and in time (t), following Bailis et al., "Probabilistically Bounded
 /// Staleness for Practical Partial Quorums" (PVLDB 5(8), 2012, section 3). Missing a concurrent write doesn't count, so
@@ -65,16 +44,6 @@ public static class Staleness
         var takenEffect = TakenEffect(reads);
         return [.. Enumerable.Range(0, reads.Operations.Length).Where(reads.IsRead).Select(read => Measure(reads, takenEffect, read, writes.GetValueOrDefault(reads.KeyOf(read), [])))];
     }
-
-    /// <summary>Measures every successful read, and groups the reads into time windows by when they started.</summary>
-    /// <param name="history">As for <see cref="Of"/>, and it must have timestamps.</param>
-    /// <param name="window">The length of each window. Must be positive.</param>
-    /// <returns>One entry per window, covering the whole history. The last window may extend past its end.</returns>
-    /// <exception cref="UnsuitableHistoryException">
-    /// As for <see cref="Of"/>, or the history has no timestamps.
-    /// </exception>
-    public static ImmutableArray<StaleReads> Over(History history, TimeSpan window) =>
-        [.. Windows.Of(history, window, read => read.Read.InvokedAt, Of(history)).Select(part => new StaleReads(part.From, part.To, [.. part.Items]))];
 
     /// <summary>Checks bounded staleness: that no read is too many versions or too much time behind.</summary>
     /// <param name="history">As for <see cref="Of"/>.</param>

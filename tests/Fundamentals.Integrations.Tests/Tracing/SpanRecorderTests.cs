@@ -146,42 +146,6 @@ public sealed class SpanRecorderTests
     }
 
     [Fact]
-    public void AddVirtualTime_ProviderOfTheCaller_ExportsVirtualTimes()
-    {
-        using var source = new ActivitySource("Mine");
-        var simulation = new Simulation(1);
-        var exporter = new Durations();
-        using var provider = Sdk.CreateTracerProviderBuilder().AddSource(source.Name).AddVirtualTime(simulation).AddProcessor(new SimpleActivityExportProcessor(exporter)).Build();
-        simulation.AddClient("c", async client =>
-        {
-            using var span = source.StartActivity("work");
-            await client.Delay(TimeSpan.FromHours(1));
-        });
-        simulation.Run();
-
-        Assert.Equal([TimeSpan.FromHours(1)], exporter.Seen);
-    }
-
-    [Fact]
-    public void AddMessages_AfterARun_GivesASpanForEachMessageUnderItsCause()
-    {
-        var simulation = new Simulation(1);
-        simulation.AddNode("b", new Stock());
-        simulation.AddNode("a", new Orders(null));
-        simulation.AddClient("c", async client => await client.Call("a", new Order(7)));
-        simulation.Run();
-        using var recorder = simulation.RecordSpans();
-
-        var spans = recorder.AddMessages();
-
-        Assert.Equal(
-            ["Order c → a: 0 ms + 1 ms", "Reserve a → b: 1 ms + 1 ms", "Reserved b → a: 7 ms + 1 ms", "Bought a → c: 8 ms + 1 ms"],
-            spans.Select(span => $"{span.DisplayName} {span.GetTagItem("from")} → {span.GetTagItem("to")}: {Times(span)}"));
-        Assert.Equal([default, spans[0].SpanId], spans.Take(2).Select(span => span.ParentSpanId));
-        Assert.Equal(spans[2].SpanId, spans[3].ParentSpanId);
-    }
-
-    [Fact]
     public void Start_AfterDispose_IsAClearError()
     {
         var simulation = new Simulation(1);
@@ -275,18 +239,6 @@ public sealed class SpanRecorderTests
             var (request, span) = ((Message, Activity))timer;
             node.Reply(request, HttpReply.Of(200));
             span.Dispose();
-        }
-    }
-
-    private sealed class Durations : BaseExporter<Activity>
-    {
-        public List<TimeSpan> Seen { get; } = [];
-
-        public override ExportResult Export(in Batch<Activity> batch)
-        {
-            foreach (var activity in batch)
-                Seen.Add(activity.Duration);
-            return ExportResult.Success;
         }
     }
 

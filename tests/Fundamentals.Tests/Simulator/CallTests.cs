@@ -35,7 +35,7 @@ public sealed class CallTests
         Assert.Equal("server did not answer ann's hello within 15 ms. The outcome is unknown: the request may or may not have been processed.", Assert.IsType<TimeoutException>(failure).Message);
         var late = Assert.Single(simulation.Trace.Only(TraceKind.Drop).Events);
         Assert.Equal((20.Milliseconds, "ann", new Dropped(DropReason.Late)), (late.At, late.Node, late.Detail));
-        Assert.Equal(["ann sends", "server gets", "server sends", "ann drops"], simulation.Trace.CausesOf(late).Events.Select(happened => $"{happened.Node} {Verb(happened.Kind)}"));
+        Assert.Equal(["ann sends", "server gets", "server sends", "ann drops"], simulation.Trace.CausesOf(late).Select(happened => $"{happened.Node} {Verb(happened.Kind)}"));
 
         static string Verb(TraceKind kind) => kind switch { TraceKind.Send => "sends", TraceKind.Deliver => "gets", TraceKind.Drop => "drops", _ => $"{kind}" };
     }
@@ -56,7 +56,7 @@ public sealed class CallTests
         var timeout = Assert.Single(simulation.Trace.Only(TraceKind.Timeout).Events);
         Assert.Equal((15.Milliseconds, "ann", "hello", null), (timeout.At, timeout.Node, timeout.Message!.Body, timeout.Detail));
         var again = simulation.Trace.Only(TraceKind.Send).Events[^1];
-        Assert.Equal([TraceKind.Send, TraceKind.Timeout, TraceKind.Send], simulation.Trace.CausesOf(again).Events.Select(happened => happened.Kind));
+        Assert.Equal([TraceKind.Send, TraceKind.Timeout, TraceKind.Send], simulation.Trace.CausesOf(again).Select(happened => happened.Kind));
         Assert.Contains("15 ms  ann     times out waiting for server to answer: hello", simulation.Trace.ToText());
         Assert.Contains("15 ms: timeout of the call to server: hello\nann {\"ann\":2}", simulation.Trace.ToShiViz());
     }

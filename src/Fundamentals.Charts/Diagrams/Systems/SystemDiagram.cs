@@ -109,22 +109,6 @@ public sealed class SystemDiagram
         return this;
     }
 
-    /// <summary>Adds a ruler below the picture, such as the round trip between two regions.</summary>
-    /// <param name="from">A box or boundary.</param>
-    /// <param name="to">A box or boundary in another column.</param>
-    /// <param name="label">The distance, with its unit.</param>
-    public SystemDiagram Distance(string from, string to, string label)
-    {
-        ArgumentException.ThrowIfNullOrWhiteSpace(label);
-        var (start, end) = (Find(from), Find(to));
-        var isSideBySide = start.Cells.Right < end.Cells.Left || end.Cells.Right < start.Cells.Left;
-        ThrowIf(isSideBySide ? null : "A distance is drawn from left to right. Put its ends in different columns.");
-        var isFull = _model.Distances.Count == SystemRules.MaxDistances;
-        ThrowIf(isFull ? SystemRules.TooMany(SystemRules.MaxDistances, "distances") : null);
-        _model.Distances.Add((start, end, Words.Text(label)));
-        return this;
-    }
-
     /// <summary>Draws the system.</summary>
     /// <exception cref="InvalidOperationException">The diagram has no boxes.</exception>
     public Diagram Draw() => _model.Parts.Count > 0

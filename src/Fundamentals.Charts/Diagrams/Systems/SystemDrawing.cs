@@ -21,7 +21,7 @@ internal sealed class SystemDrawing(SystemModel model, SystemGrid grid, Canvas c
 
         var drawing = new SystemDrawing(model, grid, canvas);
         var unlabeled = drawing.DrawPicture(new(4, top + 2, grid.Width - 8, grid.Bottom + 8 - top));
-        var bottom = NumberedSentence.Draw(canvas, drawing.DrawDistances(grid.Bottom + 4), model.Sentences);
+        var bottom = NumberedSentence.Draw(canvas, grid.Bottom + 4, model.Sentences);
         if (unlabeled.Count > 0)
             bottom = canvas.Note(bottom, $"No room for these labels: {string.Join("; ", unlabeled)}.");
         return canvas.ToDiagram(bottom, [subtitle, .. model.Describe()]);
@@ -104,28 +104,5 @@ internal sealed class SystemDrawing(SystemModel model, SystemGrid grid, Canvas c
             canvas.Cross(neck, radius: 5, ink, thickness: 2.5);
         else
             canvas.Arrow(neck, last.To, ink, thickness);
-    }
-
-    /// <summary>Draws the rulers. One that starts to the right of the previous one shares its line.</summary>
-    private double DrawDistances(double bottom)
-    {
-        var lastRight = double.MaxValue;
-        foreach (var (from, to, label) in model.Distances)
-        {
-            var (one, other) = (grid[from].Middle().X, grid[to].Middle().X);
-            var (left, right) = (Math.Min(one, other) + 3, Math.Max(one, other) - 3);
-            bottom += left < lastRight ? 28 : 0;
-            lastRight = right;
-
-            var (y, text) = (bottom - 8, Font.Value.Fit(label, right - left - 20));
-            canvas.Line(new(left, y), new(right, y), Ink.Quiet);
-            canvas.Line(new(left, y - 5), new(left, y + 5), Ink.Quiet);
-            canvas.Line(new(right, y - 5), new(right, y + 5), Ink.Quiet);
-            var middle = new Spot((left + right) / 2, y);
-            canvas.Rectangle(Geometry.Around(middle, Font.Value.WidthOf(text) + 12, 16), Ink.Paper);
-            canvas.CenteredText(middle, text, Font.Value);
-        }
-
-        return bottom;
     }
 }

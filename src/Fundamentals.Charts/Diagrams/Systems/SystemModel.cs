@@ -61,8 +61,6 @@ internal sealed class SystemModel
 
     public List<Connection> Arrows { get; } = [];
 
-    public List<(Part From, Part To, string Label)> Distances { get; } = [];
-
     public Dictionary<Part, (string Text, int? Number)> Crashes { get; } = [];
 
     public HashSet<string> StaleValues { get; } = new(StringComparer.Ordinal);
@@ -85,7 +83,6 @@ internal sealed class SystemModel
         .. Parts.Select(part => $"{Describe(part)}."),
         .. Arrows.Select(arrow => $"{arrow}."),
         .. Crashes.Select(crash => $"{crash.Key.Title} {crash.Value.Text}."),
-        .. Distances.Select(distance => $"{distance.From.Title} to {distance.To.Title}: {distance.Label}."),
         .. Sentences.Select(sentence => sentence.ToString()),
     ];
 

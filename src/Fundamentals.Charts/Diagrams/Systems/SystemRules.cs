@@ -3,16 +3,11 @@ namespace Fundamentals.Charts.Diagrams;
 /// <summary>Finds what can't be drawn legibly. Each check returns what the author should change, or null.</summary>
 internal static class SystemRules
 {
-    public const int MaxDistances = 4;
-
     private const int MaxColumns = 5;
     private const int MaxRows = 4;
     private const int MaxBoundaries = 8;
     private const int MaxArrows = 16;
     private const int MaxDepth = 3;
-
-    public static string TooMany(int limit, string things) =>
-        $"A diagram has room for {limit} {things}. Remove some, or split it into two diagrams.";
 
     public static string? Check(SystemModel model, Part part)
     {
@@ -30,6 +25,9 @@ internal static class SystemRules
             return $"{ends} already have two arrows between them. Combine two of the labels.";
         return model.Arrows.Count == MaxArrows ? TooMany(MaxArrows, "arrows") : null;
     }
+
+    private static string TooMany(int limit, string things) =>
+        $"A diagram has room for {limit} {things}. Remove some, or split it into two diagrams.";
 
     private static string? CheckBox(SystemModel model, Part box)
     {

@@ -4,8 +4,7 @@ using System.Numerics;
 namespace Fundamentals.Partitioning;
 
 /// <summary>
-/// The x64 128-bit variant of MurmurHash3, both as Austin Appleby published it in SMHasher (2011) and as Cassandra
-/// computes it.
+/// The x64 128-bit variant of MurmurHash3 (Austin Appleby, SMHasher, 2011), as Cassandra computes it.
 /// </summary>
 /// <remarks>
 /// Cassandra's version has a bug that can't be fixed without moving existing data. It sign-extends the bytes after the
@@ -17,12 +16,6 @@ public static class Murmur3
     private const int BlockBytes = 16;
     private const ulong C1 = 0x87C37B91114253D5;
     private const ulong C2 = 0x4CF5AD432745937F;
-
-    /// <summary>Returns the standard MurmurHash3 of some bytes. Doesn't allocate.</summary>
-    /// <param name="data">The bytes to hash.</param>
-    /// <param name="seed">The seed. Different seeds give independent hash functions.</param>
-    /// <returns>The hash's two 64-bit halves, in output order.</returns>
-    public static (ulong First, ulong Second) Hash128(ReadOnlySpan<byte> data, uint seed = 0) => Hash(data, seed, signedTail: false);
 
     /// <summary>
     /// Returns a partition key's token in Cassandra's Murmur3Partitioner: the first half of its hash, as a signed
@@ -37,13 +30,13 @@ public static class Murmur3
     {
         if (key.IsEmpty)
             return long.MinValue;
-        var token = (long)Hash(key, seed: 0, signedTail: true).First;
+        var token = (long)FirstHalf(key);
         return token == long.MinValue ? long.MaxValue : token;
     }
 
-    private static (ulong First, ulong Second) Hash(ReadOnlySpan<byte> data, uint seed, bool signedTail)
+    private static ulong FirstHalf(ReadOnlySpan<byte> data)
     {
-        ulong h1 = seed, h2 = seed;
+        ulong h1 = 0, h2 = 0;
         var rest = data;
         for (; rest.Length >= BlockBytes; rest = rest[BlockBytes..])
         {
@@ -53,26 +46,22 @@ public static class Murmur3
             h2 = ((BitOperations.RotateLeft(h2, 31) + h1) * 5) + 0x38495AB5;
         }
 
-        h2 ^= Mix2(Tail(rest.Length > 8 ? rest[8..] : [], signedTail));
-        h1 ^= Mix1(Tail(rest.Length > 8 ? rest[..8] : rest, signedTail));
+        h2 ^= Mix2(Tail(rest.Length > 8 ? rest[8..] : []));
+        h1 ^= Mix1(Tail(rest.Length > 8 ? rest[..8] : rest));
 
         h1 ^= (ulong)data.Length;
         h2 ^= (ulong)data.Length;
         h1 += h2;
         h2 += h1;
-        h1 = Finish(h1);
-        h2 = Finish(h2);
-        h1 += h2;
-        h2 += h1;
-        return (h1, h2);
+        return Finish(h1) + Finish(h2);
     }
 
-    /// <summary>Reads up to 8 bytes as a little-endian number, or returns 0 if there are none.</summary>
-    private static ulong Tail(ReadOnlySpan<byte> bytes, bool signed)
+    /// <summary>Reads up to 8 sign-extended bytes as a little-endian number, or 0 if there are none.</summary>
+    private static ulong Tail(ReadOnlySpan<byte> bytes)
     {
         ulong number = 0;
         for (var index = 0; index < bytes.Length; index++)
-            number ^= (signed ? (ulong)(sbyte)bytes[index] : bytes[index]) << (8 * index);
+            number ^= (ulong)(sbyte)bytes[index] << (8 * index);
         return number;
     }
 

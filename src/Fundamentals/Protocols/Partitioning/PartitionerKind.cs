@@ -88,15 +88,6 @@ public sealed record PartitionerKind(string Name, Func<IReadOnlyList<string>, ob
         _ => throw new ArgumentException($"{made} is no rule whose memory is known.", nameof(made)),
     };
 
-    /// <summary>Builds the partitioner and returns a function that maps a key to its node.</summary>
-    /// <param name="nodes">The nodes.</param>
-    /// <returns>The lookup function. For a load-aware algorithm, each call adds to the load of the chosen node.</returns>
-    public Func<string, string> CreateLookup(IReadOnlyList<string> nodes) => Make(nodes) switch
-    {
-        RingPlacement placement => key => placement.Place(key),
-        var partitioner => key => ((IPartitioner)partitioner).NodeFor(key),
-    };
-
     /// <summary>Measures how many keys each node gets.</summary>
     /// <param name="nodes">The nodes.</param>
     /// <param name="keys">At least one key.</param>

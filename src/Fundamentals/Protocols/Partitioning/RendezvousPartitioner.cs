@@ -93,22 +93,6 @@ public sealed class RendezvousPartitioner : Partitioner
         return Array.AsReadOnly(best);
     }
 
-    /// <summary>
-    /// Returns every node's score for a key, in the order of <see cref="Partitioner.Nodes"/>. Scores are positive, and
-    /// below 1 if all weights are equal.
-    /// </summary>
-    /// <param name="key">The key.</param>
-    /// <exception cref="InvalidOperationException">There are no nodes.</exception>
-    public IReadOnlyList<NodeScore> ScoresFor(ReadOnlySpan<char> key)
-    {
-        Roster.RequireAny("partitioner");
-        var scores = new NodeScore[_candidates.Length];
-        var keyHash = _hash.Of(key);
-        foreach (var candidate in _candidates)
-            scores[Roster.IndexOfKnown(candidate.Node)] = new NodeScore(candidate.Node, Score(candidate, keyHash));
-        return Array.AsReadOnly(scores);
-    }
-
     /// <summary>Returns a partitioner with an added node of weight 1.</summary>
     /// <inheritdoc cref="IPartitioner.Add"/>
     public override RendezvousPartitioner Add(string node) => Add(node, weight: 1);
@@ -121,11 +105,6 @@ public sealed class RendezvousPartitioner : Partitioner
 
     /// <inheritdoc cref="IPartitioner.Remove"/>
     public override RendezvousPartitioner Remove(string node) => new(Roster.Remove(node), _hash);
-
-    /// <summary>Returns a node's weight.</summary>
-    /// <param name="node">One of <see cref="Partitioner.Nodes"/>.</param>
-    /// <exception cref="ArgumentException">There is no such node.</exception>
-    public double WeightOf(string node) => Roster.WeightOf(node);
 
     /// <summary>Returns a summary of the algorithm and its nodes.</summary>
     public override string ToString() => $"rendezvous of {Roster.Count} nodes: {Roster}";
@@ -141,13 +120,4 @@ public sealed class RendezvousPartitioner : Partitioner
     private static double Fraction(ulong bits) => ((bits >> 12) + 0.5) * (1.0 / (1UL << 52));
 
     private readonly record struct Candidate(string Node, ulong Hash, double Weight);
-}
-
-/// <summary>A node's rendezvous score for a key.</summary>
-/// <param name="Node">The node's name.</param>
-/// <param name="Score">The score, which includes the node's weight if weights differ.</param>
-public readonly record struct NodeScore(string Node, double Score)
-{
-    /// <summary>Returns the node and its score as text.</summary>
-    public override string ToString() => $"{Node}: {Score:0.000}";
 }

@@ -39,17 +39,6 @@ public sealed class Network
     /// </summary>
     public LinkOptions Options { get; set => field = LinkOptions.Checked(value); }
 
-    /// <summary>
-    /// Gets or sets which nodes can send to each other directly. Clients and nodes outside the topology aren't
-    /// restricted. Default: null, for a fully connected network.
-    /// </summary>
-    /// <exception cref="InvalidOperationException">A message has already been sent.</exception>
-    public Topology? Topology
-    {
-        get;
-        set => field = MessageCount == 0 ? value : throw new InvalidOperationException("The topology must be set before the first message is sent.");
-    }
-
     /// <summary>Gets whether no message is on its way.</summary>
     internal bool IsIdle => _inFlight == 0;
 
@@ -135,7 +124,6 @@ public sealed class Network
         Endpoint from, string to, object body, long request = 0, MessageFate? fate = null)
     {
         var link = from.LinkTo(to);
-        Topology?.RequireLink(link.From, link.To);
         var message = new Message(++MessageCount, link.From, link.To, body, request);
         _simulation.Guard.Sent?.Sample(message);
         var sent = _simulation.Trace.Add(_simulation.Now, TraceKind.Send, link.From, message);

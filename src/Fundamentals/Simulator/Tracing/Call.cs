@@ -5,11 +5,7 @@ namespace Fundamentals.Tracing;
 /// <param name="Sent">When the request was sent, since the simulation started.</param>
 /// <param name="Answer">The response, or null if none arrived in time.</param>
 /// <param name="Answered">When the response arrived, or null if none arrived in time.</param>
-public sealed record Call(Message Request, TimeSpan Sent, Message? Answer, TimeSpan? Answered)
-{
-    /// <summary>Gets the call's latency, or null if no response arrived in time.</summary>
-    public TimeSpan? Duration => Answered - Sent;
-}
+public sealed record Call(Message Request, TimeSpan Sent, Message? Answer, TimeSpan? Answered);
 
 /// <summary>Matches clients' requests with their responses.</summary>
 public static class Calls
@@ -34,8 +30,4 @@ public static class Calls
 
         return calls;
     }
-
-    /// <summary>Returns the latencies of the calls that received a response.</summary>
-    /// <param name="calls">The calls.</param>
-    public static IReadOnlyList<TimeSpan> Durations(this IEnumerable<Call> calls) => [.. calls.Select(call => call.Duration).OfType<TimeSpan>()];
 }

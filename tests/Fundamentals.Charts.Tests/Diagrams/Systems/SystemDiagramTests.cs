@@ -19,9 +19,6 @@ public sealed class SystemDiagramTests
             system.Region("r", "a").Database("d", "a").Transaction("t", "a").Region("s", "a", "b"),
         ["No box holds 'x'"] = system => system.Stale("x"),
         ["Name one of the boxes"] = system => system.Region("r", "a").Crash("r"),
-        ["different columns"] = system => system.Distance("a", "a", "1 ms"),
-        ["room for 4 distances"] = system =>
-            Enumerable.Range(0, 5).ToList().ForEach(_ => system.Distance("a", "b", "x")),
     };
 
     public static TheoryData<string> Advice => [.. Mistakes.Keys];
@@ -48,16 +45,12 @@ public sealed class SystemDiagramTests
             .Arrow("Ann", "replica 2", "frozen", "The others don't have it yet.", ArrowStyle.InFlight)
             .Arrow("Ann", "replica 3", "frozen", style: ArrowStyle.InFlight)
             .Arrow("replica 3", "Checkout", "active", "The checkout reads a stale value.")
-            .Distance("Frankfurt", "Washington", "98 ms round trip")
-            .Distance("Washington", "Tokyo", "167 ms round trip")
-            .Distance("Frankfurt", "Tokyo", "237 ms round trip")
             .Draw();
 
         var svg = new SvgLayout(diagram);
         svg.AssertLegible("Three regions");
         Assert.Equal(4, svg.Texts.Count(text => text.Value == "frozen"));
         Assert.True(svg["Ann"].Right < svg["replica 2"].Left && svg["Ann"].Bottom < svg["replica 1"].Top);
-        Assert.Equal(svg["98 ms round trip"].Top, svg["167 ms round trip"].Top);
         Assert.Equal(2, svg.StripedCount);
         Assert.Contains("3 The checkout reads a stale value.", svg.Prose);
         Assert.Contains("“replica 2” holds “active” (out of date)", diagram.AltText);
@@ -168,7 +161,6 @@ public sealed class SystemDiagramTests
         }
 
         Accepts(() => system.Crash(Known(), Text(), Sentence()));
-        Accepts(() => system.Distance(Known(), Known(), Text()).Distance(Known(), Known(), Text()));
         return (system, labels);
     }
 

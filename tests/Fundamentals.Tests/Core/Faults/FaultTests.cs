@@ -570,7 +570,7 @@ public sealed class FaultTests
 
         Assert.Equal(["hello", "alarm"], carl.Heard);
         var alarm = Assert.Single(_world.Trace.Only(TraceKind.Timer).Events);
-        Assert.Equal([alarm], _world.Trace.CausesOf(alarm).Events);
+        Assert.Equal([alarm], _world.Trace.CausesOf(alarm));
     }
 
     [Fact]

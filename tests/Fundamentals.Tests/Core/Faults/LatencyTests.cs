@@ -36,18 +36,6 @@ public sealed class LatencyTests
     public void Distance_OfAnotherDistribution_IsBeyondTheLimit() =>
         Assert.True(Distance(Samples(Latency.Exponential(20.Milliseconds)), x => 1 - Math.Exp(-x / 20.3)) > Limit(Count));
 
-    /// <summary>Chi-squared with 2 degrees of freedom: 13.8 is exceeded once in a thousand.</summary>
-    [Fact]
-    public void Draw_Empirical_DrawsEachSampleEquallyOften()
-    {
-        var latency = Latency.Empirical([5.Milliseconds, 1.Milliseconds, 9.Milliseconds]);
-
-        var counts = Samples(latency).CountBy(x => x).OrderBy(pair => pair.Key).ToList();
-
-        Assert.Equal([1, 5, 9], counts.Select(pair => pair.Key));
-        Assert.InRange(counts.Sum(pair => Math.Pow(pair.Value - Count / 3.0, 2) / (Count / 3.0)), 0, 13.8);
-    }
-
     [Fact]
     public void Draw_Constant_IsAlwaysTheSameAndComesFromATimeSpan()
     {
@@ -69,7 +57,6 @@ public sealed class LatencyTests
         Assert.Throws<ArgumentOutOfRangeException>(() => Latency.Pareto(1.Milliseconds, 0));
         Assert.Throws<ArgumentException>(() => Latency.Mixture());
         Assert.Throws<ArgumentException>(() => Latency.Mixture((0, Latency.Constant(1.Milliseconds))));
-        Assert.Throws<ArgumentException>(() => Latency.Empirical([]));
     }
 
     private static double[] Samples(Latency latency)

@@ -138,7 +138,6 @@ public sealed class PartitionerErrorsTests
     {
         Assert.StartsWith("There is no node 'x'.", Assert.Throws<ArgumentException>(() => ConsistentHashRing.Of("a").WeightOf("x")).Message, StringComparison.Ordinal);
         Assert.StartsWith("There is no node 'x'.", Assert.Throws<ArgumentException>(() => ConsistentHashRing.Of("a").OwnedShare("x")).Message, StringComparison.Ordinal);
-        Assert.StartsWith("There is no node 'x'.", Assert.Throws<ArgumentException>(() => RendezvousPartitioner.Of("a").WeightOf("x")).Message, StringComparison.Ordinal);
     }
 
     [Fact]

@@ -21,9 +21,11 @@ public sealed class PartitionerKindTests
     public void LoadOf_AnyKind_CountsWhatTheFinderFinds(string name)
     {
         var kind = PartitionerKind.All.Single(one => one.Name == name);
-        var find = kind.CreateLookup(Nodes);
+        var made = kind.Make(Nodes);
+        string Find(string key) =>
+            made is RingPlacement placement ? placement.Place(key) : ((IPartitioner)made).NodeFor(key);
 
-        var found = SomeKeys.CountBy(key => find(key)).ToDictionary();
+        var found = SomeKeys.CountBy(Find).ToDictionary();
         Assert.All(kind.LoadOf(Nodes, SomeKeys).Nodes, node => Assert.Equal(found[node.Node], node.Keys));
     }
 

@@ -13,10 +13,11 @@ public sealed class ConsistentOrAvailableTests
         var history = Run(others => new MajorityReplica(others)).History;
 
         Assert.True(Linearizability.Check(history, new RegisterModel()).IsSatisfied);
-        Assert.All(Staleness.Over(history, 1.Seconds), window => Assert.Equal(0, window.Stale));
-        var windows = Availability.Over(history, 1.Seconds);
-        Assert.All(windows[3..6], window => Assert.NotEqual(0, window.NotOk));
-        Assert.All(windows[..2].Concat(windows[6..]), window => Assert.Equal(1, window.SuccessRate));
+        Assert.All(Staleness.Of(history), read => Assert.Equal(0, read.VersionsBehind));
+        double? SuccessRateIn(int second) =>
+            Availability.Of(history.Where(operation => operation.InvokedAt.Seconds == second)).SuccessRate;
+        Assert.All([3, 4, 5], second => Assert.True(SuccessRateIn(second) < 1));
+        Assert.All([0, 1, 6, 7, 8, 9], second => Assert.Equal(1, SuccessRateIn(second)));
     }
 
     [Fact]
@@ -26,9 +27,10 @@ public sealed class ConsistentOrAvailableTests
 
         Assert.Equal(1, Availability.Of(store.History).SuccessRate);
         Assert.True(Linearizability.Check(store.History, new RegisterModel()).IsViolated);
-        var windows = Staleness.Over(store.History, 1.Seconds);
-        Assert.True(windows[3..6].Min(window => window.Share) > windows[..3].Concat(windows[6..]).Max(window => window.Share));
-        Assert.True(windows[3..6].Max(window => window.Worst) > windows[..3].Concat(windows[6..]).Max(window => window.Worst));
+        var reads = Staleness.Of(store.History).ToLookup(read => read.Read.InvokedAt.Seconds is >= 3 and < 6);
+        var (during, outside) = (reads[true], reads[false]);
+        Assert.True(during.Average(read => read.VersionsBehind) > outside.Average(read => read.VersionsBehind));
+        Assert.True(during.Max(read => read.TimeBehind) > outside.Max(read => read.TimeBehind));
         Assert.Empty(store.Disagreements);
     }
 

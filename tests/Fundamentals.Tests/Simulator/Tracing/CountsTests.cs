@@ -7,36 +7,19 @@ namespace Fundamentals.Tests.Tracing;
 public sealed class CountsTests
 {
     [Fact]
-    public void CountByType_TheStory_CountsWhatBecameOfEach()
-    {
-        MessageCount[] expected =
-        [
-            new("Replicate", 2, 0, 1, 1), new("Write", 2, 0, 2, 0), new("string", 2, 0, 2, 0), new("Read", 1, 0, 1, 0), new("int", 1, 0, 1, 0),
-        ];
-
-        Assert.Equal(expected, Story.Run().Trace.CountByType());
-    }
-
-    [Fact]
-    public void CountByLink_TheStory_PutsTheBusiestFirst() => Assert.Equal(
-        ["alice → left 2", "left → alice 2", "left → right 2", "alice → right 1", "right → alice 1"],
-        Story.Run().Trace.CountByLink().Select(count => $"{count.Name} {count.Sent}"));
-
-    [Fact]
-    public void CountByType_UnderEveryChance_AddsUp()
+    public void Flights_UnderEveryChance_AddUp()
     {
         var link = new LinkOptions { Loss = 0.2, Duplication = 0.3, Corruption = 0.2 };
         var sim = Chatter.Run(seed: 5, nodes: 4, messages: 500, link);
         sim.RunFor(TimeSpan.FromMicroseconds(1));
 
-        var counts = sim.Trace.CountByLink();
+        var flights = Flights.Of(sim.Trace);
 
-        Assert.Equal(sim.Network.MessageCount, counts.Sum(count => count.Sent));
-        Assert.Equal(sim.Trace.Only(TraceKind.Duplicate).Events.Count, counts.Sum(count => count.Copied));
-        Assert.Equal(sim.Trace.Only(TraceKind.Drop).Events.Count, counts.Sum(count => count.Dropped));
-        Assert.Equal(sim.Trace.Only(TraceKind.Deliver).Events.Count, counts.Sum(count => count.Delivered));
-        Assert.All(counts, count => Assert.True(count.UnderWay >= 0));
-        Assert.Equal(sim.Trace.Only(TraceKind.Corrupt).Events.Count, Flights.Of(sim.Trace).Count(flight => flight.IsDamaged && !flight.IsCopy));
+        Assert.Equal(sim.Network.MessageCount, flights.Count(flight => !flight.IsCopy));
+        Assert.Equal(sim.Trace.Only(TraceKind.Duplicate).Events.Count, flights.Count(flight => flight.IsCopy));
+        Assert.Equal(sim.Trace.Only(TraceKind.Drop).Events.Count, flights.Count(flight => flight.Dropped is not null));
+        Assert.Equal(sim.Trace.Only(TraceKind.Deliver).Events.Count, flights.Count(flight => flight.Arrived));
+        Assert.Equal(sim.Trace.Only(TraceKind.Corrupt).Events.Count, flights.Count(flight => flight.IsDamaged && !flight.IsCopy));
         Assert.NotEmpty(sim.Trace.Only(TraceKind.Corrupt).Events);
     }
 
@@ -58,8 +41,7 @@ public sealed class CountsTests
         var calls = Calls.Of(Story.Run().Trace);
 
         Assert.Equal(["Write { Key = x, Value = 1 }: ok", "Write { Key = x, Value = 2 }: ok", "Read { Key = x }: 1"], calls.Select(call => $"{call.Request.Body}: {call.Answer!.Body}"));
-        Assert.All(calls.Durations(), duration => Assert.Equal(TimeSpan.FromMilliseconds(2), duration));
-        Assert.Equal(3, calls.Durations().Count);
+        Assert.All(calls, call => Assert.Equal(TimeSpan.FromMilliseconds(2), call.Answered - call.Sent));
     }
 
     [Fact]
