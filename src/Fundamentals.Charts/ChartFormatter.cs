@@ -13,7 +13,7 @@ namespace Fundamentals.Charts;
 public static class ChartFormatter
 {
     /// <summary>The MIME type of a plotly figure.</summary>
-    public const string PlotlyMimeType = "application/vnd.plotly.v1+json";
+    internal const string PlotlyMimeType = "application/vnd.plotly.v1+json";
 
     private const string SvgMimeType = "image/svg+xml";
 

@@ -64,7 +64,7 @@ public static class HouseStyle
     }.ToJsonString();
 
     /// <summary>Returns a copy of the template.</summary>
-    public static JsonNode Template() => JsonNode.Parse(Text)!;
+    internal static JsonNode Template() => JsonNode.Parse(Text)!;
 
     private static JsonObject Axis() => new()
     {

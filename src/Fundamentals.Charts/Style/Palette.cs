@@ -77,7 +77,7 @@ public static class Palette
 
     /// <summary>Returns a text color that is readable on a background, in light and in dark mode.</summary>
     /// <param name="background">As <c>#rrggbb</c>.</param>
-    public static string TextOn(string background)
+    internal static string TextOn(string background)
     {
         var isDark = ContrastOf(LightText, background) >= ContrastOf(DarkText, background);
 
@@ -99,7 +99,7 @@ public static class Palette
     /// <param name="first">As <c>#rrggbb</c>.</param>
     /// <param name="second">As <c>#rrggbb</c>.</param>
     /// <exception cref="FormatException">A color isn't in the form <c>#rrggbb</c>.</exception>
-    public static double ContrastOf(string first, string second)
+    internal static double ContrastOf(string first, string second)
     {
         var (one, other) = (LuminanceOf(first), LuminanceOf(second));
         return (Math.Max(one, other) + 0.05) / (Math.Min(one, other) + 0.05);

@@ -86,4 +86,4 @@ public sealed record HttpReply(int Status, HttpPayload Payload) : ISized, INamed
 
 /// <summary>What a machine answers whose process does not listen: the connection is refused, and nothing was carried out.</summary>
 /// <param name="Port">The port asked for.</param>
-public sealed record HttpRefusal(int Port);
+internal sealed record HttpRefusal(int Port);

@@ -12,7 +12,7 @@ public sealed record Traced(object Body, string TraceParent)
     /// <summary>Gets the span that a message came from, be its body a <see cref="Traced"/>, an <see cref="HttpCall"/>, or what a queue hands on.</summary>
     /// <param name="message">The message.</param>
     /// <returns>The sender's span, or the default where the message carries none.</returns>
-    public static ActivityContext ContextOf(Message message)
+    internal static ActivityContext ContextOf(Message message)
     {
         ArgumentNullException.ThrowIfNull(message);
         var parent = message.Body switch

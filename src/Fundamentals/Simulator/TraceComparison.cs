@@ -21,7 +21,7 @@ public sealed record TraceDifference(int Index, TraceEvent? First, TraceEvent? S
 }
 
 /// <summary>Compares traces. Two runs with the same seed and options should have identical traces.</summary>
-public static class TraceComparison
+internal static class TraceComparison
 {
     /// <summary>Finds the first event that differs.</summary>
     /// <param name="first">The first trace.</param>

@@ -13,7 +13,7 @@ namespace Fundamentals.Replication;
 /// or changing a key O(log n). See Merkle, "A Digital Signature Based on a Conventional Encryption Function" (CRYPTO
 /// 1987), and DeCandia et al., "Dynamo" (SOSP 2007), section 4.7.
 /// </remarks>
-public sealed class MerkleTree
+internal sealed class MerkleTree
 {
     private const int DeepestLevel = 64;
 
@@ -142,7 +142,7 @@ public sealed class MerkleTree
 /// <summary>The range of key hashes that one node of a Merkle tree covers: all, a half, a quarter and so on.</summary>
 /// <param name="Level">The depth in the tree, from 0 at the root to 64.</param>
 /// <param name="First">The first position of the range.</param>
-public readonly record struct MerkleRange(int Level, ulong First)
+internal readonly record struct MerkleRange(int Level, ulong First)
 {
     /// <summary>Gets the range of all positions.</summary>
     public static MerkleRange All => default;
@@ -165,4 +165,4 @@ public readonly record struct MerkleRange(int Level, ulong First)
 /// <summary>A range and its hash in a Merkle tree.</summary>
 /// <param name="Range">The range.</param>
 /// <param name="Hash">The hash, or 0 if the range is empty.</param>
-public readonly record struct RangeHash(MerkleRange Range, ulong Hash);
+internal readonly record struct RangeHash(MerkleRange Range, ulong Hash);

@@ -150,7 +150,7 @@ public sealed class QuorumReplica : Protocol, IDurable, ITrackedReplica
     /// <param name="StandInFor">
     /// The hint: the replica that the receiver substitutes for, or null if the receiver is itself a replica of the key.
     /// </param>
-    public sealed record StoreCopy(string Key, Versioned Version, string? StandInFor = null)
+    internal sealed record StoreCopy(string Key, Versioned Version, string? StandInFor = null)
     {
         /// <summary>Returns the label shown in diagrams.</summary>
         public override string ToString() =>

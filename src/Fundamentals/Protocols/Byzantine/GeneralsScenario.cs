@@ -71,7 +71,7 @@ public class GeneralsScenario
 
     /// <summary>Checks whether agreement and validity would hold under a different decision rule.</summary>
     /// <param name="rule">Maps the orders that a lieutenant <see cref="OralMessages.Heard"/> to a decision.</param>
-    public bool SucceedsWith(Func<IReadOnlyList<Command>, Command> rule)
+    internal bool SucceedsWith(Func<IReadOnlyList<Command>, Command> rule)
     {
         ArgumentNullException.ThrowIfNull(rule);
         return SatisfiesAgreementAndValidity([.. _loyal.Select(general => rule(general.Heard))]);

@@ -112,7 +112,7 @@ public sealed class OralMessages : Protocol, IDurable
     /// <summary>An order, sent by the commander or relayed by a lieutenant.</summary>
     /// <param name="Order">The order.</param>
     /// <param name="By">The path that the order has taken, from the commander to this message's sender.</param>
-    public sealed record Word(Command Order, IReadOnlyList<string> By)
+    internal sealed record Word(Command Order, IReadOnlyList<string> By)
     {
         /// <summary>Returns the label shown in diagrams.</summary>
         public override string ToString() => (By.Count > 1 ? "I heard " : "") + $"{Order}".ToLowerInvariant();

@@ -5,7 +5,7 @@ namespace Fundamentals.Consensus;
 /// Understandable Consensus Algorithm" (USENIX ATC 2014).
 /// </summary>
 /// <remarks>Call <see cref="Holds"/> after every event, or it may miss a state such as a short-lived leader.</remarks>
-public sealed class RaftSafety
+internal sealed class RaftSafety
 {
     private readonly List<Watched> _nodes = [];
     private readonly Dictionary<long, string> _leaders = [];

@@ -2,7 +2,7 @@ namespace Fundamentals.Consensus;
 
 /// <summary>
 /// A test harness that runs a Raft store and its clients under seeded random faults. It checks the five safety
-/// properties after every event (<see cref="RaftSafety"/>) and checks the history for linearizability at the end.
+/// properties after every event and checks the history for linearizability at the end.
 /// </summary>
 public sealed record RaftTrial
 {

@@ -52,7 +52,7 @@ public sealed class BoundedLoads : RingPlacement
     /// <summary>Returns a node's maximum load, counting the next item to be placed.</summary>
     /// <param name="node">One of <see cref="RingPlacement.Nodes"/>.</param>
     /// <exception cref="ArgumentException">There is no such node.</exception>
-    public int CapacityOf(string node) => CapacityOf(Ring.Roster.IndexOfKnown(node));
+    internal int CapacityOf(string node) => CapacityOf(Ring.Roster.IndexOfKnown(node));
 
     /// <summary>Returns the total load, the balance and the ring as text.</summary>
     public override string ToString() => $"{Total} placed, at most {Balance} times the average on each: {Ring}";

@@ -13,7 +13,7 @@ namespace Fundamentals.Partitioning;
 /// k searches.</para>
 /// <para>See Appleton and O'Reilly, "Multi-probe consistent hashing" (arXiv:1505.00062, 2015).</para>
 /// </remarks>
-public sealed class MultiProbePartitioner : Partitioner
+internal sealed class MultiProbePartitioner : Partitioner
 {
     /// <summary>The default number of probes: the paper's 21, for a peak load of 1.05 times the average.</summary>
     public const int DefaultProbes = 21;

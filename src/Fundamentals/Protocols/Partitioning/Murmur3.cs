@@ -11,7 +11,7 @@ namespace Fundamentals.Partitioning;
 /// last full 16-byte block, so a byte of 128 or more flips all higher bits. ASCII keys and keys whose length is a
 /// multiple of 16 bytes aren't affected.
 /// </remarks>
-public static class Murmur3
+internal static class Murmur3
 {
     private const int BlockBytes = 16;
     private const ulong C1 = 0x87C37B91114253D5;

@@ -61,7 +61,7 @@ public sealed class PowerOfChoices : RingPlacement
     /// <param name="key">The key.</param>
     /// <returns>One node per choice, in order. A node may appear more than once.</returns>
     /// <exception cref="InvalidOperationException">There are no nodes.</exception>
-    public IReadOnlyList<string> CandidatesFor(ReadOnlySpan<char> key)
+    internal IReadOnlyList<string> CandidatesFor(ReadOnlySpan<char> key)
     {
         var keyHash = Ring.Options.Hash.Of(key);
         return Array.AsReadOnly<string>([.. Enumerable.Range(0, Choices).Select(choice => Nodes[OwnerAt(keyHash, choice)])]);

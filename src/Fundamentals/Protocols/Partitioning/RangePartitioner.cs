@@ -15,7 +15,7 @@ namespace Fundamentals.Partitioning;
 /// 5.2, where ranges are called tablets. Keys sort by UTF-16 code unit (ordinal), which matches UTF-8 byte order except
 /// for surrogate pairs.</para>
 /// </remarks>
-public sealed class RangePartitioner : Partitioner
+internal sealed class RangePartitioner : Partitioner
 {
     private readonly KeyRange[] _ranges;
 
@@ -155,7 +155,7 @@ public sealed class RangePartitioner : Partitioner
 /// <param name="From">The inclusive lower bound. The empty string sorts before all other keys.</param>
 /// <param name="Before">The exclusive upper bound, or null if there is none.</param>
 /// <param name="Node">The node that owns the range.</param>
-public readonly record struct KeyRange(string From, string? Before, string Node)
+internal readonly record struct KeyRange(string From, string? Before, string Node)
 {
     /// <summary>Returns whether a key is in the range.</summary>
     /// <param name="key">The key.</param>

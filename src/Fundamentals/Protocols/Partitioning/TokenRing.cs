@@ -11,7 +11,7 @@ namespace Fundamentals.Partitioning;
 /// ranges (allocate_tokens_for_local_replication_factor). Here, a node without explicit tokens gets hashes of its name,
 /// so that runs are repeatable.</para>
 /// <para>See Lakshman and Malik, "Cassandra: A Decentralized Structured Storage System" (LADIS 2009), sections 5.1 and
-/// 5.2; Apache Cassandra's NetworkTopologyStrategy class; and <see cref="Murmur3.CassandraToken"/>.</para>
+/// 5.2; and Apache Cassandra's NetworkTopologyStrategy and Murmur3Partitioner classes.</para>
 /// </remarks>
 public sealed class TokenRing : Partitioner
 {

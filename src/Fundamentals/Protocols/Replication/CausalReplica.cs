@@ -116,7 +116,7 @@ public sealed class CausalReplica : Protocol, IDurable, ITrackedReplica
     /// <param name="After">Its dependencies: the writes that the origin had applied before it.</param>
     /// <param name="Key">The key.</param>
     /// <param name="Copy">The value and its last-write-wins timestamp.</param>
-    public sealed record CausalWrite(Dot Dot, VersionVector After, string Key, StampedValue Copy)
+    internal sealed record CausalWrite(Dot Dot, VersionVector After, string Key, StampedValue Copy)
     {
         /// <summary>Returns the label shown in diagrams.</summary>
         public override string ToString() => $"{Key} = {Copy.Value ?? "nothing"}, after {After}";
@@ -124,7 +124,7 @@ public sealed class CausalReplica : Protocol, IDurable, ITrackedReplica
 
     /// <summary>Replicates writes from their origin to a peer, which acknowledges those that it has applied.</summary>
     /// <param name="Writes">The writes, oldest first.</param>
-    public sealed record CausalWrites(IReadOnlyList<CausalWrite> Writes)
+    internal sealed record CausalWrites(IReadOnlyList<CausalWrite> Writes)
     {
         /// <summary>Returns the label shown in diagrams.</summary>
         public override string ToString() => string.Join("; ", Writes);

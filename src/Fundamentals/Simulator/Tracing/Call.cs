@@ -5,10 +5,10 @@ namespace Fundamentals.Tracing;
 /// <param name="Sent">When the request was sent, since the simulation started.</param>
 /// <param name="Answer">The response, or null if none arrived in time.</param>
 /// <param name="Answered">When the response arrived, or null if none arrived in time.</param>
-public sealed record Call(Message Request, TimeSpan Sent, Message? Answer, TimeSpan? Answered);
+internal sealed record Call(Message Request, TimeSpan Sent, Message? Answer, TimeSpan? Answered);
 
 /// <summary>Matches clients' requests with their responses.</summary>
-public static class Calls
+internal static class Calls
 {
     /// <summary>Returns all clients' calls, in the order they were made. O(n) for n events.</summary>
     /// <param name="trace">The trace. In a filtered trace, only the requests and responses that remain count.</param>

@@ -60,7 +60,7 @@ public sealed record ShardedOptions(IPartitioner Placement)
 
     /// <summary>Returns a key's shard, such as <c>shard-7</c>, from its hash modulo the number of shards.</summary>
     /// <param name="key">Any key.</param>
-    public string ShardOf(string key) => $"shard-{KeyHash.Default.Of(key) % (ulong)Shards}";
+    internal string ShardOf(string key) => $"shard-{KeyHash.Default.Of(key) % (ulong)Shards}";
 
     /// <summary>Gets the names of all shards.</summary>
     public IReadOnlyList<string> ShardNames => Keys.Numbered("shard-", Shards);

@@ -61,7 +61,7 @@ public sealed class ShardedReplica : Protocol, IDurable, ITrackedReplica
 
     /// <summary>Returns this node's view of who owns a shard, which may be stale.</summary>
     /// <param name="shard">The name of a shard.</param>
-    public ShardView ViewOf(string shard) =>
+    internal ShardView ViewOf(string shard) =>
         _views.TryGetValue(shard, out var view) ? view : new ShardView(Me, _options.Placement.NodeFor(shard), 1);
 
     /// <summary>Resumes any migrations that a crash interrupted.</summary>
