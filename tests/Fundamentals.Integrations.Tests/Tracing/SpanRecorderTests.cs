@@ -1,8 +1,6 @@
 using System.Diagnostics;
 using Fundamentals.Messaging;
 using Fundamentals.Simulator;
-using OpenTelemetry;
-using OpenTelemetry.Trace;
 
 namespace Fundamentals.Integrations.Tests.Tracing;
 
