@@ -17,7 +17,7 @@ public sealed class BrowserEngineTests : IDisposable
             <Project>
               <Target Name="Restore" />
               <Target Name="Publish">
-                <Copy SourceFiles="worker.js" DestinationFolder="../../artifacts/live" />
+                <Copy SourceFiles="worker.js" DestinationFolder="../../../artifacts/live" />
               </Target>
             </Project>
             """);
