@@ -214,7 +214,9 @@ public sealed class JupyterLabTests(InstalledTool tool) : IDisposable
             .ToDictionary(name => release[Path.GetExtension(name) == ".ipynb" ? $"notebooks/{name}" : name]);
         foreach (var chapter in chapters)
         {
-            var released = NotebookDocument.Load(release[$"notebooks/{chapter}"]);
+            var text = release.Read($"notebooks/{chapter}")
+                .Replace("src/Fundamentals/Consensus/", "src/Fundamentals/Protocols/Consensus/");
+            var released = NotebookDocument.Parse(text, release[$"notebooks/{chapter}"]);
             var runnable = released.WithCells(released.Cells.Select(WithChart));
             LearnerNotebook.From(runnable, chapter, new WorkspaceLinks(names)).Save(_folder[$"mine/{chapter}"]);
         }

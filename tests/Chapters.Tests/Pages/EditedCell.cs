@@ -17,7 +17,10 @@ internal static class EditedCell
         var cell = page.Locator("#cell-1");
         await cell.Locator("summary").ClickAsync();
         await cell.Locator(".edit").ClickAsync();
-        await cell.Locator(".cm-content").FillAsync("#!import \"setup.csx\"\n$\"{6 * 7} from my edit\"");
+
+        // The later cells need the rest of this one.
+        await cell.Locator(".cm-content").PressAsync("Control+End");
+        await page.Keyboard.InsertTextAsync("\n$\"{6 * 7} from my edit\"");
         await page.Keyboard.PressAsync("Control+Enter");
         await cell.GetByText(Result).WaitForAsync();
         return page;
