@@ -15,6 +15,8 @@
 #r "../artifacts/bin/Fundamentals.Exercises/Plotly.NET.dll"
 #r "../artifacts/bin/Fundamentals.Exercises/Plotly.NET.CSharp.dll"
 #r "../artifacts/bin/Fundamentals.Exercises/System.IO.Hashing.dll"
+// Plotly.NET needs a newer version than the one that .NET Interactive has.
+#r "../artifacts/bin/Fundamentals.Exercises/FSharp.Core.dll"
 // Belongs to .NET, but .NET Interactive does not know it unasked.
 #r "System.Net.Http.Json"
 using Fundamentals.Byzantine;
