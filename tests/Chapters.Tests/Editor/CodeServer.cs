@@ -62,8 +62,6 @@ internal sealed class CodeServer : IAsyncDisposable
         ("XDG_CONFIG_HOME", _folder["config"]),
         ("XDG_DATA_HOME", _folder["share"]),
         ("EXTENSIONS_GALLERY", Gallery?.Setting ?? "{}"),
-        // Links to localhost open as they do on a desktop, instead of through code-server's proxy.
-        ("VSCODE_PROXY_URI", "http://localhost:{{port}}/"),
     ];
 
     /// <summary>Does what <c>code</c> does, without its builds.</summary>

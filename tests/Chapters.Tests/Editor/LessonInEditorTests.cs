@@ -11,7 +11,9 @@ namespace Chapters.Tests.Editor;
 public sealed class LessonInEditorTests
 {
     private const string Title = "The order that was placed twice";
-    private const int PublishTimeoutMs = 900_000;
+
+    // Publishing may have to build the browser's engine first.
+    private static readonly TimeSpan PublishTimeout = TimeSpan.FromMinutes(15);
 
     [Fact]
     public async Task Lesson_CopiedWithItsOutputsIntoASubfolder_HidesItsAnswersAndEarnsATick()
@@ -88,12 +90,20 @@ public sealed class LessonInEditorTests
         await window.Row($"{Title}, 0 of 1 solved").ClickAsync();
         await window.Page.Locator(".tab.active", new() { HasText = "pay out" }).WaitForAsync();
 
-        // Publishing may have to build the browser's engine first.
-        var slides = await window.Page.Context.RunAndWaitForPageAsync(
-            () => window.CommandAsync("Course: Present This Chapter"), new() { Timeout = PublishTimeoutMs });
+        var opened = new TaskCompletionSource<string>(TaskCreationOptions.RunContinuationsAsynchronously);
+        window.Page.Context.Request += (_, request) =>
+        {
+            if (request.Url.Split("/proxy/") is [_, var portAndPage])
+                opened.TrySetResult(portAndPage);
+        };
 
-        await slides.GetByText(Title).Filter(new() { Visible = true }).First.WaitForAsync();
-        Assert.Contains("?present", slides.Url);
+        await window.CommandAsync("Course: Present This Chapter");
+
+        // code-server sends links to localhost through its proxy, under a host name that the book doesn't serve.
+        var address = await opened.Task.WaitAsync(PublishTimeout, TestContext.Current.CancellationToken);
+        Assert.EndsWith("/pay%20out.html?present", address);
+        await window.Page.GotoAsync($"http://localhost:{address}");
+        await window.Page.GetByText(Title).Filter(new() { Visible = true }).First.WaitForAsync();
     }
 
     private static async Task<NotebookDocument> WriteAndRunAsync()
