@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# Usage: run.sh [BASELINE_COMMIT] [ROUNDS]
-# Times the README's 'serve' command in fresh clones of the baseline (default 909d16e1) and of HEAD, and samples its
-# memory. Each round (default 3) adds two restarts, so 0 rounds compare only the first start. Linux only.
+# Usage: run.sh BASELINE_COMMIT [ROUNDS]
+# Times the README's 'serve' command in fresh clones of the baseline and of HEAD, and samples its memory.
+# Each round (default 3) adds two restarts, so 0 rounds compare only the first start. Linux only.
 set -euo pipefail
 root=$(cd "$(dirname "$0")/../.." && pwd)
-baseline=$(git -C "$root" rev-parse --short=8 "${1:-909d16e1}^{commit}")
+baseline=$(git -C "$root" rev-parse --short=8 "${1:?Usage: run.sh BASELINE_COMMIT [ROUNDS]}^{commit}")
 current=$(git -C "$root" rev-parse --short=8 HEAD)
 rounds=${2:-3}
-[[ $rounds =~ ^[0-9]+$ ]] || { echo "ROUNDS must be 0 or more. Usage: run.sh [BASELINE_COMMIT] [ROUNDS]" >&2; exit 2; }
+[[ $rounds =~ ^[0-9]+$ ]] || { echo "ROUNDS must be 0 or more. Usage: run.sh BASELINE_COMMIT [ROUNDS]" >&2; exit 2; }
 work=$(mktemp -d)
 address=http://localhost:5058
 group=

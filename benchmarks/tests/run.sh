@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Usage: run.sh [COMMIT]
-# Times the README's test command in fresh clones of a baseline (default: the release 94960a2d) and of the current commit.
+# Usage: run.sh BASELINE_COMMIT
+# Times the README's test command in fresh clones of the baseline and of HEAD.
 set -euo pipefail
+commit=${1:?Usage: run.sh BASELINE_COMMIT}
 root=$(cd "$(dirname "$0")/../.." && pwd)
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
@@ -20,7 +21,7 @@ measure() (
     echo "$SECONDS"
 )
 
-baseline=$(measure "${1:-94960a2d}")
+baseline=$(measure "$commit")
 current=$(measure HEAD)
 awk -v before="$baseline" -v now="$current" \
     'BEGIN { printf "Baseline %d s, current %d s, ratio %.2f\n", before, now, now / before }'
