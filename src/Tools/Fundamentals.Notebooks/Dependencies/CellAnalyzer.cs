@@ -93,11 +93,13 @@ internal sealed class CellAnalyzer
             || _root.GetLoadDirectives().Count > 0;
         var plainUsings = _root.Usings.Where(directive => directive.Alias is null && directive.StaticKeyword == default).ToList();
         var members = _script.GetMembers().Where(member => !member.IsImplicitlyDeclared && member.CanBeReferencedByName);
+        var aliases = _root.Usings.Where(directive => directive.Alias is not null);
+        var hasStaticUsing = _root.Usings.Any(directive => directive.StaticKeyword != default);
         return new CellAnalysis(
-            [.. members.Select(Describe)],
+            [.. members.Select(Describe), .. aliases.Select(DescribeAlias)],
             NamesOf(_mentions.Where(mention => !mention.IsOwn).Select(mention => mention.Name)),
             [.. plainUsings.Select(directive => directive.NamespaceOrType).Where(name => !name.ContainsDiagnostics).Select(name => name.ToString())],
-            IsGlobal: imports || plainUsings.Count < _root.Usings.Count || _root.DescendantNodes().Any(IsExtension),
+            IsGlobal: imports || hasStaticUsing || _root.DescendantNodes().Any(IsExtension),
             UsesEverything: imports || directives.Exists(line => line is "#!who" or "#!whos"),
             HasSideEffects: _mentions.Exists(mention => SideEffects.StartAt(mention.Name, mention.IsOwn)));
     }
@@ -111,6 +113,13 @@ internal sealed class CellAnalyzer
         var kind = member switch { IMethodSymbol => "function", ITypeSymbol => "type", _ => "variable" };
         var hasSideEffects = mentions.Exists(mention => SideEffects.StartAt(mention.Name, mention.IsOwn));
         return new Declaration(member.Name, kind, HasState(member), uses, hasSideEffects);
+    }
+
+    // Like a type, an alias matters only to the cells that name it.
+    private Declaration DescribeAlias(UsingDirectiveSyntax directive)
+    {
+        var uses = NamesOf(_mentions.Select(mention => mention.Name).Where(directive.Contains));
+        return new(directive.Alias!.Name.Identifier.ValueText, "type", HasState: false, uses, HasSideEffects: false);
     }
 
     private static bool HasState(ISymbol member) => member switch

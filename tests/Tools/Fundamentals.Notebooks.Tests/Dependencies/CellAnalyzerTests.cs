@@ -38,6 +38,15 @@ public sealed class CellAnalyzerTests
         Assert.Equal(["count", "step"], next.Uses);
     }
 
+    [Fact]
+    public void AnAlias_IsATypeThatUsesItsTarget()
+    {
+        var alias = Assert.Single(Analyze("using Carts = List<Cart>;\nShow(other);").Declares);
+
+        Assert.Equal(("Carts", "type"), (alias.Name, alias.Kind));
+        Assert.Equal(["Cart", "List"], alias.Uses);
+    }
+
     [Theory]
     [InlineData("var a = 1;", true)]
     [InlineData("const int a = 1;", false)]
@@ -54,11 +63,11 @@ public sealed class CellAnalyzerTests
     [InlineData("#load \"setup.csx\"", true)]
     [InlineData("#r \"System.Net.Http.Json\"", true)]
     [InlineData("using static System.Math;", true)]
-    [InlineData("using Ids = System.Collections.Generic.List<int>;", true)]
     [InlineData("namespace Shop { class Cart { } }", true)]
     [InlineData("static class More { public static int Twice(this int n) => 2 * n; }", true)]
     [InlineData("static class More { extension(int n) { public int Twice => 2 * n; } }", true)]
     [InlineData("using Polly;\n1", false)]
+    [InlineData("using Ids = System.Collections.Generic.List<int>;", false)]
     [InlineData("#!time\n1", false)]
     [InlineData("var text = \"\"\"\n#!import \"a.csx\"\n\"\"\";", false)]
     public void IsGlobal_IsTrueIfLaterCellsNeedNotNameIt(string code, bool expected) =>
