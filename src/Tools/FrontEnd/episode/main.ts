@@ -6,6 +6,7 @@ import { readJson } from "../saved-work/ui";
 import type { EpisodeData, Screen } from "./contract";
 import { createFinish } from "./finish";
 import { FixScene } from "./fix-scene";
+import { PictureScene } from "./picture-scene";
 import { isAchieved, isGame, resumeAt } from "./progress";
 import { project } from "./projector";
 import { RoundScene } from "./round-scene";
@@ -81,7 +82,7 @@ export class Episode {
         return new RoundScene(screen, this.chapter, label, goOn);
       }
       case "fix": return new FixScene(screen, this.chapter, goOn);
-      case "picture": return new Scene(screen, this.chapter, "A closer look", goOn);
+      case "picture": return new PictureScene(screen, this.chapter, goOn);
       case "work": return new Scene(screen, this.chapter, "At work", goOn);
     }
   }

@@ -1,20 +1,18 @@
 // A screen on which the reader attacks a design.
-import { element } from "../dom";
-import { replaceEdit } from "../saved-work/live/edits";
-import { workButton } from "../saved-work/ui";
 import type { Screen } from "./contract";
+import { editedNotice } from "./edited-notice";
 import { GameScene } from "./game-scene";
 import { explainMiss } from "./near-miss";
 import { cellOf, type Chapter } from "./scene";
 
-const EDITED = "You've changed this round's code, so it may be unbeatable. ";
+const EDITED = "You've changed this round's code, so it may be unbeatable.";
 
 export class RoundScene extends GameScene {
-  readonly #edited = element("p", { className: "edited" }, EDITED,
-    workButton("Restore the original", () => this.#restore()));
+  readonly #edited: HTMLElement;
 
   constructor(screen: Screen, chapter: Chapter, label: string, goOn: () => void) {
     super(screen, chapter, label, goOn, "Show me");
+    this.#edited = editedNotice(chapter, cellOf(chapter, screen.cell), EDITED, () => this.follow());
     this.after.prepend(this.#edited);
   }
 
@@ -32,15 +30,5 @@ export class RoundScene extends GameScene {
     const { attempt } = panel;
     // The explanations describe the book's code.
     this.advise(attempt && isOriginal ? explainMiss(screen.misses, attempt) : undefined);
-  }
-
-  #restore(): void {
-    const { notebook, runner, session } = this.chapter;
-    const game = cellOf(this.chapter, this.screen.cell);
-    for (const cell of notebook.editsBehind(game)) replaceEdit(session, cell, cell.original);
-    // Otherwise the cells would get their code only after this.
-    session.refresh();
-    if (notebook.isStale(game)) runner.run(game);
-    this.follow();
   }
 }

@@ -104,6 +104,22 @@ public sealed class LiveEpisodeTests(LiveEngine engine) : IAsyncLifetime
     }
 
     [Fact]
+    public async Task EditedPicture_SaysSo_UntilTheOriginalIsRestored()
+    {
+        await OpenAsync("10-partitioning.ipynb", "");
+        var cell = _page.Locator(".cell[data-key=trade-off]");
+        await cell.Locator(".edit").ClickAsync();
+        await cell.Locator(".cm-content").FillAsync("1 + 1");
+
+        await _page.GotoAsync($"{_book}10-partitioning.html?play=picture-trade-off");
+        await Expect(_page.Locator(".screen .edited")).ToBeVisibleAsync();
+        await Button("Restore the original").ClickAsync();
+
+        await Expect(_page.Locator(".screen :is(.edited, .stale)")).ToHaveCountAsync(0);
+        Assert.Empty(_errors);
+    }
+
+    [Fact]
     public async Task UnrecordedMove_IsAnsweredByTheEngine_AndIsNoEdit()
     {
         await OpenAsync(Chapter, "?play=round-sticky-attack");
