@@ -53,7 +53,7 @@ async Task<bool> TryCall(Caller caller, string service, TimeSpan timeout)
 class Sale(Simulation sim, Func<Service, Task> render)
 {
     const int Workers = 10;
-    static readonly TimeSpan CustomerTimeout = 2.Seconds;
+    readonly TimeSpan customerTimeout = 2.Seconds;
 
     /// <summary>The customers who haven't had their page within 2 s.</summary>
     public int Lost { get; private set; }
@@ -74,13 +74,13 @@ class Sale(Simulation sim, Func<Service, Task> render)
                 await customers.Delay(timeBetweenCustomers.Sample(random));
             }
         });
-        sim.RunFor(duration + CustomerTimeout + 1.Seconds);
+        sim.RunFor(duration + customerTimeout + 1.Seconds);
     }
 
     async Task ServeAsync(Service app)
     {
-        var deadline = sim.Now + CustomerTimeout;
-        var request = Playback.Arrive(sim.Now, CustomerTimeout);
+        var deadline = sim.Now + customerTimeout;
+        var request = Playback.Arrive(sim.Now, customerTimeout);
         Lost++; // Until the page is ready, which it may never be.
         using var worker = await app.TryLock("workers", slots: Workers, timeout: 1.Hours);
         Playback.Start(request, sim.Now);

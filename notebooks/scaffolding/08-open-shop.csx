@@ -145,7 +145,7 @@ class Shop(string name, int workers, Latency disk, ulong seed = 1)
 {
     const int SamplesPerSecond = 10;
     const string NoFault = "";
-    static readonly TimeSpan StuckAfter = 250.Milliseconds;
+    readonly TimeSpan stuckAfter = 250.Milliseconds;
 
     public readonly string Name = name;
     public readonly int Workers = workers;
@@ -237,7 +237,7 @@ class Shop(string name, int workers, Latency disk, ulong seed = 1)
     {
         if (!Sim.IsUp("Web server"))
             callStarts.Clear();
-        var stuck = callStarts.Count(start => Sim.Now - start > StuckAfter);
+        var stuck = callStarts.Count(start => Sim.Now - start > stuckAfter);
         tally.Stuck = Math.Max(tally.Stuck, stuck);
     }
 

@@ -11,6 +11,19 @@ public sealed class MutationRecordTests
     public void EveryNotebook_HasARecordOfItsCurrentCode(string notebook) =>
         Assert.NotNull(MutationRecord.Read(NotebookDocument.Load(Book.PathOf(notebook))));
 
+    /// <summary>Every cell needs the first one, so each run would start again from the top.</summary>
+    [Theory]
+    [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
+    public void NoCell_MutatesTheFirstOne(string path)
+    {
+        var notebook = NotebookDocument.Load(Book.PathOf(path));
+        var first = notebook.Cells.First(NotebookRunner.IsRunnable).Id;
+
+        var isMutated = MutationRecord.Read(notebook)!.Any(mutated => mutated.Contains(first));
+
+        Assert.False(isMutated, $"Remove the static fields and changing variables of '{first}' and its script.");
+    }
+
     /// <summary>A change to a library can make a cell mutate something without changing its code or output.</summary>
     [Theory]
     [MemberData(nameof(Book.Notebooks), MemberType = typeof(Book))]
