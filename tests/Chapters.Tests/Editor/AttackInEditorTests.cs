@@ -24,6 +24,9 @@ public sealed class AttackInEditorTests
             await window.LeaveOutputAsync(window.Line("void Charge"));
             await window.RunInsteadAsync(window.Line("void Charge"), code);
             await window.SavedAsync(Name, notebook => notebook.Cells[1].Source == code);
+
+            // VS Code ignores Ctrl+Enter in a cell that is still running.
+            await window.UntilAsync(() => window.Page.GetByLabel("Interrupt").First.IsHiddenAsync());
         });
     }
 
