@@ -42,7 +42,8 @@ public sealed class ExplanationInEditorTests
         await button.WaitForAsync();
         await Expect(window.Text.GetByText("Reason 2")).ToBeHiddenAsync();
 
-        var panel = await window.ScrollToAsync(window.Text.Locator("control-panel").First, direction: -1);
+        var panel = window.Text.Locator("control-panel", new() { HasText = "Ann pays twice" });
+        await window.ScrollToAsync(panel, direction: -1);
         await window.ScrollToAsync(panel.Locator(".whole .on-arrow circle").Nth(1));
         await AttackedPayment.LoseResponseAsync(panel);
         await panel.Locator("[data-tone=win]").WaitForAsync();
@@ -129,12 +130,12 @@ public sealed class ExplanationInEditorTests
         JsonObject[] cells =
         [
             Code("#!import \"setup.csx\""),
-            Game(),
+            Game(customer: "Ann"),
             Explaining(Markdown("Reason 1")),
             Explaining(Code("// The fix.\nvar isFixed = true;")),
             Explaining(Markdown("Reason 2")),
             Result("Spoiler 1"),
-            Game(),
+            Game(customer: "Bob"),
             Explaining(Markdown("Reason 3")),
             Result("Spoiler 2"),
         ];
@@ -148,9 +149,10 @@ public sealed class ExplanationInEditorTests
         LearnerNotebook.From(run.Document, Name, new WorkspaceLinks(new Dictionary<string, string>())).Save(path);
     }
 
-    private static JsonObject Game()
+    private static JsonObject Game(string customer)
     {
-        var game = Code($"// The game.\n{AttackedPayment.Design}\n{AttackedPayment.Attack}", "hide-input");
+        var attack = AttackedPayment.Attack.Replace("Ann", customer);
+        var game = Code($"// The game.\n{AttackedPayment.Design}\n{attack}", "hide-input");
         game["metadata"]!["jupyter"] = new JsonObject { ["source_hidden"] = true };
         return game;
     }

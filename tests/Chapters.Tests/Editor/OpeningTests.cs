@@ -21,7 +21,8 @@ public sealed class OpeningTests
         await RunTheFirstExperimentAsync(window);
         var heading = await window.ScrollToAsync(window.Text.Locator("h2", new() { HasText = "1. Idempotency" }), -1);
         await heading.ClickAsync(new() { Position = new() { X = 5, Y = 5 } });
-        await window.Page.Locator(".statusbar").GetByText("Cell 4 of").WaitForAsync();
+        var headingCell = Book.Load(Book.Tour).Cells.TakeWhile(cell => cell.Id != "retries-question").Count() + 1;
+        await window.Page.Locator(".statusbar").GetByText($"Cell {headingCell} of").WaitForAsync();
         await window.Page.Keyboard.PressAsync("Control+End");
         await window.Row("Continue").Filter(new() { HasText = "00 Start here" }).ClickAsync();
         await window.Page.Locator(".tab.active", new() { HasText = "00-start-here" }).WaitForAsync();
