@@ -117,10 +117,10 @@ public sealed class WorkspaceFeatureTests
         await window.Page.Keyboard.TypeAsync("x");
         await window.Page.GetByText("read-only editor").First.WaitForAsync(Attached);
 
-        await window.OpenFileAsync("01-fallacies.ipynb");
-        var guess = window.Text.Locator(".ask button", new() { HasText = "about half of them" });
+        await window.OpenFileAsync("09-byzantine.ipynb");
+        var guess = window.Text.Locator(".ask button", new() { HasText = "only OpenAndReseal" });
         await (await window.ScrollToAsync(guess)).ClickAsync();
-        var saved = await window.SavedAsync("01-fallacies.ipynb",
+        var saved = await window.SavedAsync("09-byzantine.ipynb",
             notebook => !notebook.Cells.First(cell => cell.Metadata.ContainsKey("answer")).Outputs.IsEmpty);
         Assert.Single(saved.Cells, cell => cell.Metadata.ContainsKey("answer") && !cell.Outputs.IsEmpty);
     }
