@@ -40,14 +40,18 @@ public sealed class RoundsInEditorTests
         await Expect(window.Row(", won")).ToHaveCountAsync(1);
     }
 
-    [Fact]
-    public async Task Move_ThatRunsItsCellFirst_KeepsTheKeyboardsFocus()
+    // Every cell may have changed a static field, so a redraw between the run and the move would ask for another run.
+    [Theory]
+    [InlineData("")]
+    [InlineData("class Visits { public static int Count; }")]
+    public async Task Move_ThatRunsItsCellFirst_KeepsTheKeyboardsFocus(string addedToSetup)
     {
         const string chapter = "08-failure-modes.ipynb";
         await using var server = new CodeServer { IsTrusted = true };
         await server.InstallAsync();
         // An edited cell never runs ahead of the reader.
         EditCell(server, chapter, "breaker-attack", code => $"var mine = 1;\n{code}");
+        EditCell(server, chapter, "setup", code => $"{code}\n{addedToSetup}");
         var window = await server.OpenAsync(chapter);
         await window.Row("Continue").WaitForAsync();
         await window.WaitForKernelAsync();

@@ -60,7 +60,7 @@ export function answerPanels(
       const state = await runner.move(cell, key[1], request.positions);
       if (state) return send({ id, type: "moved", state, key });
       send({ id, type: "running", key });
-      await runner.run([cell]);
+      await runner.run([cell], { isForMove: true });
       if (runner.controlOf(cell, key[1]) === undefined) throw new Error(NO_RUN);
       send({ id, type: "ready" });
     } catch (error) {

@@ -43,6 +43,8 @@ export class Runner {
   #interrupt = new vscode.CancellationTokenSource();
   #working: Promise<void> | undefined;
   #redrawing: Promise<void> | undefined;
+  /** A cell has run for a move that hasn't arrived. A redraw could make it run again, and so on for ever. */
+  #isMoveDue = false;
   /** The end of the runs, moves and redraws, which take turns on the engine. */
   #queue: Promise<unknown> = Promise.resolve();
   /** The running cell, unless its result is hidden, because its activity could answer a prediction too. */
@@ -53,7 +55,8 @@ export class Runner {
     session.onStatus = (text) => { if (this.#watched) showActivity(this.#watched, text); };
   }
 
-  run(cells: vscode.NotebookCell[]): Promise<void> {
+  run(cells: vscode.NotebookCell[], { isForMove = false } = {}): Promise<void> {
+    this.#isMoveDue = isForMove;
     this.session.claimEngine();
     noteRequest(cells);
     for (const cell of cells.filter((each) => !this.#executions.has(each))) {
@@ -63,8 +66,7 @@ export class Runner {
     const { token } = this.#interrupt;
     return this.#working ??= this.#work().finally(() => {
       this.#working = undefined;
-      // What couldn't be redrawn stays marked.
-      if (this.session.isRepeatable) this.#redrawing = this.#redraw(token).catch(() => {});
+      this.#startRedrawing(token);
     });
   }
 
@@ -79,6 +81,10 @@ export class Runner {
     this.session.claimEngine();
     await this.#working;
     return this.#enqueue(async () => {
+      if (this.#isMoveDue) {
+        this.#isMoveDue = false;
+        this.#startRedrawing(token);
+      }
       if (token.isCancellationRequested) throw new Stopped("Stopped.");
       const control = this.controlOf(cell, panel);
       if (control === undefined) return undefined;
@@ -121,7 +127,10 @@ export class Runner {
       });
       this.#executions.delete(cell);
       this.#end(execution, ok);
-      if (!ok) this.#cancelWaiting();
+      if (!ok) {
+        this.#isMoveDue = false;
+        this.#cancelWaiting();
+      }
       this.session.announceChange();
     }
   }
@@ -130,6 +139,11 @@ export class Runner {
     const result = this.#queue.then(job);
     this.#queue = result.catch(() => {});
     return result;
+  }
+
+  #startRedrawing(token: vscode.CancellationToken): void {
+    // What couldn't be redrawn stays marked.
+    if (this.session.isRepeatable) this.#redrawing = this.#redraw(token).catch(() => {});
   }
 
   // Each cell is a job of its own, so that the reader's next run or move waits for one cell at most.
@@ -144,7 +158,7 @@ export class Runner {
     // An empty stack means that the engine has been stopped, and analyzing would start another.
     if (session.stack.length === 0) return false;
     const graph = await session.analyze();
-    if (this.#working || token.isCancellationRequested) return false;
+    if (this.#working || this.#isMoveDue || token.isCancellationRequested) return false;
     const plan = dependencies.redraws.plan(session.stack, graph, ({ index }) => factsOf(dependencies, graph[index]!));
     if (!plan) return false;
     applyPlan(session.stack, plan);
