@@ -25,7 +25,7 @@ public sealed class WorkerInServiceTests
     [InlineData("debit, await, record, ack", "Ann pays twice")]
     [InlineData("ack, await, both", "Ann pays")]
     [InlineData("debit, ack", "Ann pays twice")]
-    [InlineData("both, ack", "No failure")]
+    [InlineData("both, ack", "No failure", Traits = ["Runs", "InCi"])]
     public void Search_WithAnAwaitBeforeEachLaterCommit_FindsTheCrashThatHurts(string steps, string verdict) =>
         Assert.Contains(verdict, $"{FaultSearch.Run(sim => Pay(sim, steps))}", StringComparison.Ordinal);
 

@@ -19,6 +19,7 @@ public sealed class HangTests
     [InlineData(1, 100, Retry.AfterADay)]
     [InlineData(10, 1_000, Retry.EveryFiveMinutes)]
     [InlineData(1, 100, Retry.AfterManyTicks)]
+    [Trait("Runs", "InCi")]
     public void Run_ARetryBeyondTheLimitOnEvents_IsADoubtWithTheTimeReached(int users, int pollMs, Retry retry)
     {
         var search = Search(users, pollMs, retry);

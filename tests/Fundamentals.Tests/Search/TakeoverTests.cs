@@ -10,6 +10,7 @@ public sealed class TakeoverTests
     [InlineData(3, 1, 0)]
     [InlineData(2, 2, 0)]
     [InlineData(2, 1, 4)]
+    [Trait("Runs", "InCi")]
     public void Run_AnOldWorkerThatUnlistsItsSuccessorsJob_TakesTwoFaults(int workers, int jobs, int lookups)
     {
         var search = Searches.Run(sim => RunJobs(sim, workers, jobs, lookups, checksTurn: false));

@@ -72,6 +72,7 @@ public sealed class MapTests
     }
 
     [Fact]
+    [Trait("Runs", "InCi")]
     public void OnAPhone_EveryBeatHasTheSameBoxesAndLabels_InsideItsWidthAndApart()
     {
         var maps = SeededMaps().FindAll(run => run.Diagram.MapLayout!.Narrow is not null);
