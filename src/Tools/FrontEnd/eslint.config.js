@@ -18,5 +18,9 @@ export default defineConfig({
       allowForKnownSafeCalls: [{ from: "package", package: "node:test", name: "test" }],
     }],
     "import-x/no-cycle": ["error", { includeTypes: true, ignoreExternal: true }],
+    "no-restricted-syntax": ["error", {
+      selector: "TSImportType",
+      message: "Use `import type`, because the check for import cycles can't see this import.",
+    }],
   },
 });

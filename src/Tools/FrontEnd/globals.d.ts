@@ -8,6 +8,7 @@ interface Book {
   isDark(): boolean;
   /** Turns predictions on or off for the whole book. */
   setAsking(isOn: boolean): void;
+  // eslint-disable-next-line no-restricted-syntax -- An import statement would stop these types from being global.
   work: import("./saved-work/page/main").PageWork;
 }
 
