@@ -33,7 +33,7 @@ public sealed record LabRecording(History History, FaultSchedule Faults)
     {
         Satisfied => "yes",
         Violated => "no",
-        _ => "undecided",
+        Undecided => "undecided",
     };
 
     /// <inheritdoc cref="Satisfies"/>

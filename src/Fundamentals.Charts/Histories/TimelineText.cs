@@ -16,7 +16,7 @@ internal static class TimelineText
         Violated { Blocked: { } blocked } => $"Not a {verdict.Model}: '{Short(blocked)}' fits no valid order",
         Violated => $"The history violates {verdict.Model}",
         Undecided undecided => $"Undecided on {verdict.Model}: {undecided.Reason}",
-        _ => $"{Numbers.Of(history.Operations.Length, "operation")} by {Numbers.Of(history.Processes.Count, "client")}",
+        null => $"{Numbers.Of(history.Operations.Length, "operation")} by {Numbers.Of(history.Processes.Count, "client")}",
     };
 
     /// <summary>The label of a bar: what was asked and answered, without the process.</summary>

@@ -65,7 +65,7 @@ internal sealed class TimelineWindow
     {
         Satisfied satisfied => satisfied.Order,
         Violated violated => violated.Prefix,
-        _ => [],
+        Undecided or null => [],
     };
 
     private static long NumberOf(string process) => long.TryParse(process, out var number) ? number : long.MaxValue;

@@ -12,7 +12,7 @@ internal sealed record CheckedFile(string File, History History, Verdict Verdict
         {
             Satisfied => "yes",
             Violated => "no",
-            _ => "undecided",
+            Undecided => "undecided",
         };
         var why = Verdict switch
         {

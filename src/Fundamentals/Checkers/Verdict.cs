@@ -2,7 +2,7 @@ namespace Fundamentals.Checkers;
 
 /// <summary>The result of a check: <see cref="Satisfied"/>, <see cref="Violated"/> or <see cref="Undecided"/>.</summary>
 /// <param name="Model">The property that was checked, such as <c>linearizable register</c>.</param>
-public abstract record Verdict(string Model)
+public closed record Verdict(string Model)
 {
     /// <summary>Gets the number of configurations that the search visited, or 0 if there was no search.</summary>
     public long Explored { get; init; }

@@ -90,7 +90,7 @@ internal static class Separation
     {
         Satisfied => false,
         Violated => true,
-        _ => null,
+        Undecided => null,
     };
 
     private static Func<IReadOnlyList<Attempt<Demand, Built>>, bool> On(Func<History, bool> isIt) =>
