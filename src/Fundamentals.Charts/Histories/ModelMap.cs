@@ -83,7 +83,7 @@ public static class ModelMap
         ("x1", x + 0.44),
         ("y0", y - 0.27),
         ("y1", y + 0.27),
-        ("fillcolor", verdict switch { Violated => Palette.FaintRed, Satisfied => Palette.FaintGreen, Undecided => Palette.Grid, null => Palette.FaintBlue }),
+        ("fillcolor", FillOf(verdict)),
         ("line", Attributes.Of(("width", verdict is Violated ? 2 : 1),
             ("color", verdict is Violated ? Palette.Harm : Palette.Reference))));
 
@@ -149,7 +149,21 @@ public static class ModelMap
         return strongest.Count == 0 ? "The history satisfies none of the models" : $"The history satisfies {string.Join(", ", strongest)}{(strongest.Count == kept.Count ? string.Empty : " and all implied models")}";
     }
 
-    private static string SignOf(Verdict? verdict) => verdict switch { Satisfied => "✓ ", Violated => "✗ ", Undecided => "? ", null => string.Empty };
+    private static string SignOf(Verdict? verdict) => verdict switch
+    {
+        Satisfied => "✓ ",
+        Violated => "✗ ",
+        Undecided => "? ",
+        null => string.Empty,
+    };
+
+    private static string FillOf(Verdict? verdict) => verdict switch
+    {
+        Satisfied => Palette.FaintGreen,
+        Violated => Palette.FaintRed,
+        Undecided => Palette.Grid,
+        null => Palette.FaintBlue,
+    };
 
     private static string Broken(string text, int width) => string.Join("<br>", PlotlyText.Lines(text, width).Select(PlotlyText.Literal));
 }
